@@ -272,11 +272,11 @@ final class HostActions {
                 && ScriptArguments.isPlain(made.memberName())
                 && ScriptArguments.isPlain(made.initialCluster())
                 && ScriptArguments.isPlain(made.token())
-                && ScriptArguments.isSnapshotName(made.snapshotName())
+                && (made.fromAside().isPresent() || ScriptArguments.isSnapshotName(made.snapshotName()))
                 && made.bump() >= 0
                 && RestoredIds.of(made).isPresent();
         return fits
-                ? notAData(made.dataDirectory(), made.snapshotName())
+                ? notAData(made.dataDirectory(), made.fromAside().orElse(made.snapshotName()))
                 : Optional.of("The restore has a name, a list or a token that we may not use");
     }
 

@@ -1,6 +1,7 @@
 # restore-data.sh DIRECTORY SNAPSHOT PROGRAM OWNER NAME LIST TOKEN PEERURL BUMP IDS: makes DIRECTORY/member from the snapshot
-# file of that name in it. It gets its name last: where it is, it is whole. IDS is the record in its log that says whose
-# log it is, in hex. Exit 3: no, and nothing was changed; 4: half done.
+# file of that name in it, or from a database that was set aside, member.SUFFIX/snap/db. It gets its name last: where it
+# is, it is whole. IDS is the record in its log that says whose log it is, in hex.
+# Exit 3: no, and nothing was changed; 4: half done.
 directory=$1 snapshot=$1/$2 program=$3 owner=$4 name=$5 list=$6 token=$7 url=$8 bump=$9
 shift 9
 ids=$1
@@ -32,6 +33,8 @@ trap 'exit 3' HUP INT TERM
 as_owner rm -rf -- "$part"
 set -- snapshot restore "$snapshot" --name "$name" --initial-cluster "$list" --initial-cluster-token "$token" \
   --initial-advertise-peer-urls "$url" --data-dir "$part"
+# Only a snapshot ends with a checksum.
+case $snapshot in "$directory"/member.*/snap/db) set -- "$@" --skip-hash-check ;; esac
 [ "$bump" = 0 ] || set -- "$@" --bump-revision "$bump" --mark-compacted
 said=$(tool "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
 is_ours "$part/member/wal" || no "$program made another member than was planned; nothing of it was kept"

@@ -100,10 +100,26 @@ final class RestoreDataTest {
 
     @Test
     void an_etcd_starts_from_it_and_knows_what_the_snapshot_knew() throws Exception {
+        assertStartsFrom("restore.db");
+    }
+
+    @Test
+    void a_database_that_was_set_aside_needs_no_checksum_and_stays_as_it_is() throws Exception {
+        var name = Action.RestoreData.databaseAside("x1");
+        var database = shared.resolve("old/member/snap/db");
+        Files.createDirectories(data.resolve(name).getParent());
+        Files.copy(database, data.resolve(name));
+
+        assertStartsFrom(name);
+
+        assertThat(data.resolve(name)).hasSameBinaryContentAs(database);
+    }
+
+    private void assertStartsFrom(String file) throws Exception {
         var alone = new Action.RestoreData(
                 new Address("127.0.0.1"),
                 data.toString(),
-                "restore.db",
+                file,
                 EtcdBinary.etcdctl().toString(),
                 System.getProperty("user.name"),
                 "node1",

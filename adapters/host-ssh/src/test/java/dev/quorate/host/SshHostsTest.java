@@ -564,6 +564,8 @@ final class SshHostsTest {
             send(host.privateKey().toString(), "0a".repeat(32), "/var", "a.db"),
             send(host.privateKey().toString(), "reboot", "/var/lib/etcd2", "a.db"),
             send(directory.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"),
+            restoreFrom("member/snap/db"),
+            restoreFrom("member.x/../member/snap/db"),
             restore("sh", "etcd", "a", "a=http://10.0.1.1:2380", "t"),
             restore("/tmp/etcdutl", "etcd", "a", "a=http://10.0.1.1:2380", "t"),
             restore("etcdctl", "--reference=/", "a", "a=http://10.0.1.1:2380", "t"),
@@ -580,6 +582,11 @@ final class SshHostsTest {
 
     private static Action.OnHost send(String file, String sha256, String directory, String name) {
         return new Action.SendSnapshot(HOST, file, sha256, directory, name);
+    }
+
+    private static Action.OnHost restoreFrom(String file) {
+        var peer = new Url("http", "10.0.1.1", 2380);
+        return new Action.RestoreData(HOST, "/var/lib/etcd2", file, "etcdctl", "etcd", "a", "a=" + peer, "t", peer, 0);
     }
 
     private static Action.OnHost restore(String program, String owner, String name, String list, String token) {

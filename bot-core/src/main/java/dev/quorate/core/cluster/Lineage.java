@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// - `own`: the ids that need no further proof: the pinned one, or else that of the latest plan, and all that the
 ///   bot's restores connect with it. Empty if any cluster is accepted
 /// - `reached`: the highest revision that it is known to have had, under any id
-/// - `heldDown`: the hosts of replacements, recoveries and restores that did not finish. They look retired, and are not
+/// - `heldDown`: the hosts of replacements, recoveries and restores that did not finish, and those that have yet to
+///   join a cluster made from a learner's database. They look retired, and are not
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
 public record Lineage(
         List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown, Map<String, ClusterId> setAside) {

@@ -24,6 +24,7 @@ import java.util.Optional;
 /// - `suffix`: under which a restore sets the old data aside
 /// - `served`: whether it has passed a point of no return; after that a restored cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
+/// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
 /// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
 record PastRun(
@@ -35,7 +36,7 @@ record PastRun(
         boolean touched,
         boolean served,
         long revision,
-        List<Address> hosts, boolean replaces, Instant at) {
+        List<Address> hosts, List<Address> leftToJoin, boolean replaces, Instant at) {
     enum Kind {
         ORDINARY,
         RECOVERY,
@@ -59,6 +60,7 @@ record PastRun(
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified()),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
                 plan.focus().stream().map(HostFocus::address).toList(),
+                plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
 entries.getLast().at());
     }
@@ -78,7 +80,10 @@ entries.getLast().at());
     }
 
     List<Address> heldDown() {
-        return (kind != Kind.ORDINARY || replaces) && touched && !isDone() ? hosts : List.of();
+        if (isDone()) {
+            return leftToJoin;
+        }
+        return (kind != Kind.ORDINARY || replaces) && touched ? hosts : List.of();
     }
 
     private static Kind kind(Plan plan) {

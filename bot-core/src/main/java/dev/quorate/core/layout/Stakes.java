@@ -28,16 +28,15 @@ record Stakes(Plan plan) {
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> loss(String verb) {
-        if (plan.makesItAnew()) {
+        if (plan.makesItAnew() && plan.survivor().isEmpty()) {
             return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost."
                     + plan.remarks().stream()
                             .filter(remark -> remark.startsWith(Plan.REVISIONS))
                             .map(" "::concat)
                             .collect(Collectors.joining()));
         }
-        return plan.actions(Action.StartAlone.class)
-                .findFirst()
-                .map(alone -> lossOfRecovery(alone.host().value(), verb))
+        return plan.survivor()
+                .map(host -> lossOfRecovery(host.value(), verb))
                 .or(() -> lossOfOneCopy(verb))
                 .or(() -> plan.remarks().stream()
                         .filter(remark -> remark.startsWith(Plan.DELETED_KEYS))

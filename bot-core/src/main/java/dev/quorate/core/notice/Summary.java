@@ -71,10 +71,11 @@ public final class Summary {
 
     /// Asks for an update of `endpoints`: they decide who counts when no member answers, and only a person edits them.
     private static String endpoints(Plan plan) {
-        var end = plan.membersAfter(plan.steps().size());
-        return hosts(end).equals(hosts(plan.start()))
+        var end = new TreeSet<>(hosts(plan.membersAfter(plan.steps().size())));
+        plan.leftToJoin().forEach(host -> end.add(host.value()));
+        return end.equals(hosts(plan.start()))
                 ? ""
-                : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", hosts(end)) + ".";
+                : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", end) + ".";
     }
 
     private static Set<String> hosts(Arithmetic members) {

@@ -415,6 +415,7 @@ public sealed interface Action {
 
     /// Recreate `member` in the data directory from a snapshot file there, as a member of a new cluster.
     ///
+    /// - `snapshotName`: a file that was sent, or `databaseAside` for the host's own database
     /// - `program`: `etcdutl`, or `etcdctl` for versions without it
     /// - `owner`: the user that the unit runs as
     /// - `bump`: how far revisions jump ahead, 0 for not at all
@@ -430,6 +431,22 @@ public sealed interface Action {
             Url peerUrl,
             long bump)
             implements OnHost {
+        private static final String ASIDE = "member.";
+        private static final String DATABASE = "/snap/db";
+
+        /// Returns the name of the database that `SetAside` has moved with this suffix.
+        public static String databaseAside(String suffix) {
+            return ASIDE + suffix + DATABASE;
+        }
+
+        /// Returns the directory that was set aside, if its database is the source. Unlike a snapshot, a database ends
+        /// with no checksum.
+        public Optional<String> fromAside() {
+            return snapshotName.startsWith(ASIDE) && snapshotName.endsWith(DATABASE)
+                    ? Optional.of(snapshotName.substring(0, snapshotName.length() - DATABASE.length()))
+                    : Optional.empty();
+        }
+
         @Override
         public Effects effects() {
             return Effects.ofFiles(

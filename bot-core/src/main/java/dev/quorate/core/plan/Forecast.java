@@ -52,11 +52,10 @@ public record Forecast(List<Row> rows) {
                     .toList());
         }
         var stops = effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet;
-        return restores.stream()
-                .filter(made -> stops && effects.host().equals(Optional.of(made.host())))
-                .flatMap(made -> now.seats().stream()
-                        .filter(seat -> seat.peerUrl().equals(made.peerUrl())
-                                || seat.peerUrl().address().equals(made.host())))
+        return effects.host().filter(_ -> stops && !restores.isEmpty()).stream()
+                .flatMap(host -> now.seats().stream()
+                        .filter(seat -> seat.peerUrl().address().equals(host)
+                                || restores.stream().anyMatch(made -> made.host().equals(host) && made.peerUrl().equals(seat.peerUrl()))))
                 .findFirst()
                 .map(seat -> now.after(new Change.Stop(seat.id())))
                 .orElseGet(() -> now.after(effects.quorum()));

@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
@@ -96,9 +97,28 @@ public record Plan(
         return Version.parse(versions).map(Version::generation).orElse(Generation.V3);
     }
 
-    /// Whether the plan restores a snapshot into a new cluster. `clusterId` is then the id of the new cluster.
+    /// Whether the plan restores a snapshot or a database into a new cluster. `clusterId` is then the new id.
     public boolean makesItAnew() {
         return steps.stream().anyMatch(step -> step.effects().explains().contains(new Effects.Fact.Identity()));
+    }
+
+    /// Returns the host from whose own data a recovery continues: it starts alone, or its database is restored.
+    public Optional<Address> survivor() {
+        return steps.stream()
+                .filter(step -> step.effects().quorum() instanceof Change.StandAlone
+                        || step.action().as(Action.RestoreData.class).flatMap(Action.RestoreData::fromAside).isPresent())
+                .flatMap(step -> step.effects().host().stream())
+                .findFirst();
+    }
+
+    /// Returns the hosts on which a restore founds the new cluster. Empty for any other plan.
+    public List<Address> founders() {
+        return actions(Action.RestoreData.class).map(Action.RestoreData::host).toList();
+    }
+
+    /// Returns the hosts that a restore stops and empties, and leaves to a later `add member`.
+    public List<Address> leftToJoin() {
+        return focus.stream().map(HostFocus::address).filter(host -> makesItAnew() && !founders().contains(host)).toList();
     }
 
     /// Whether the card says that a start makes an upgrade final. A restart says so by its point of no return.

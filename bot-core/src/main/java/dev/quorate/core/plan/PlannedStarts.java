@@ -62,7 +62,7 @@ public record PlannedStarts(Plan plan) {
                 Kind.UNDO_RECOVERY,
                 served.or(() -> forward.cluster().filter(_ -> !plan.makesItAnew())),
                 forward.voters(),
-                served.isPresent() ? survivor().stream().collect(Collectors.toSet()) : Set.of(),
+                served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of(),
                 forward.fullAt(),
                 Optional.empty(),
                 forward.pending());
@@ -77,7 +77,7 @@ public record PlannedStarts(Plan plan) {
         }
         var kind = kind(number, action, members);
         var voters =
-                kind == Kind.RESTORED ? plan.focus().size() : members.quorum().voters();
+                kind == Kind.RESTORED ? plan.founders().size() : members.quorum().voters();
         return new StartRequest(
                 host,
                 kind,
@@ -129,7 +129,7 @@ public record PlannedStarts(Plan plan) {
         var hosts = new HashSet<Address>();
         if (isAlone(done) || (kind == Kind.ALONE && plan.start().quorum().holds())) {
             plan.fingerprint().hosts().forEach(hosts::add);
-            survivor().ifPresent(hosts::remove);
+            plan.survivor().ifPresent(hosts::remove);
             done.stream()
                     .dropWhile(step -> !(step.effects().quorum() instanceof Change.StandAlone))
                     .filter(step -> step.effects().runsUnit())
@@ -150,13 +150,6 @@ public record PlannedStarts(Plan plan) {
                 .mapToLong(step -> step.after() instanceof RecoveryCheck.NoOldAlarm(var quota) ? quota : Long.MAX_VALUE)
                 .min()
                 .orElse(Long.MAX_VALUE);
-    }
-
-    private Optional<Address> survivor() {
-        return plan.steps().stream()
-                .filter(step -> step.effects().quorum() instanceof Change.StandAlone)
-                .flatMap(step -> step.effects().host().stream())
-                .findFirst();
     }
 
     private static boolean isAlone(List<Step> done) {

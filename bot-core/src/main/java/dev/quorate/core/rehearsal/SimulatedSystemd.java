@@ -4,6 +4,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// Applies actions to a simulated host. Each action is idempotent.
 record SimulatedSystemd(SimulatedWorld world, Instant now) {
@@ -146,10 +147,15 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
     /// The data keeps the snapshot's keys and alarms, and begins a new log. A snapshot that was not saved from this
     /// simulation is taken to be current.
     private Outcome restore(SimulatedHost host, Action.RestoreData made) {
-        if (host.data.isPresent() || !host.entries.contains(made.snapshotName())) {
+        var source = made.fromAside().isPresent()
+                ? host.dataIn(SimulatedHost.DATA + "/" + made.fromAside().get())
+                : Optional.ofNullable(host.snapshots.get(made.snapshotName()))
+                        .filter(_ -> host.entries.contains(made.snapshotName()))
+                        .map(sha256 -> world.saved.getOrDefault(sha256, world.agreed));
+        if (host.data.isPresent() || source.isEmpty()) {
             return refused(host, "member exists, or the snapshot does not");
         }
-        var snapshot = world.saved.getOrDefault(host.snapshots.get(made.snapshotName()), world.agreed);
+        var snapshot = source.get();
         host.data = SimulatedData.found(made.token(), made.initialCluster(), made.memberName(), now);
         host.data.ifPresent(data -> {
             data.newest = snapshot.newest.withoutEntry();

@@ -1,43 +1,164 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.DataExtent;
+import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Genesis;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Advice for the case that a learner has the data. etcd panics when it is started alone from a learner's data, but
-/// the learner's database can be restored into a new cluster like a snapshot.
+/// The recovery from a learner. etcd panics when it is started alone from a learner's data, so the learner's database
+/// is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped, for `add member`.
 record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
-    Optional<Refusal> refusal() {
-        return chosen.isLearner(cluster.seen())
-                ? Optional.of(refusals.no(
-                        chosen.place().address() + " was a learner, and etcd panics when a learner is started alone"
-                                + " (`removed all voters`). " + chosen.holds() + ".",
-                        "You can build a new cluster from its database. Stop etcd on every host of " + ask.cluster()
-                                + ". Then run these lines on "
-                                + chosen.place().address() + " as root, in order:\n"
-                                + String.join("\n", commands())
-                                + "\n"
-                                + "Then ask `add member NAME at ADDRESS` for each of the others. The first answer says"
-                                + " which `cluster-id` to write into my configuration."))
-                : Optional.empty();
+    /// `stopping`: the steps with which any recovery stops all members and compares their data.
+    Planned plan(List<Step> stopping) {
+        var anew = new NewCluster(ask, cluster, List.of(chosen.place()), source(), Optional.of(chosen.log().cluster()));
+        return unread().or(this::voterKeepsMore)
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> anew.plan(refusals, genesis -> plan(stopping, anew, genesis)));
     }
 
-    /// Nothing is deleted.
-    private List<String> commands() {
-        var place = chosen.place();
-        var data = place.data();
-        var name = place.unit().memberName();
-        var url = cluster.peerUrl(place);
-        var tool = place.host().facts().restorer().orElse("etcdutl");
-        return List.of(
-                "`mv -nT " + data + "/member " + data + "/member.learner`",
-                "`env ETCDCTL_API=3 " + tool + " snapshot restore " + data + "/member.learner/snap/db --skip-hash-check"
-                        + " --name " + name + " --initial-cluster " + name + "=" + url
-                        + " --initial-advertise-peer-urls " + url + " --data-dir " + data + "/restored`",
-                "`mv -nT " + data + "/restored/member " + data + "/member`",
-                "`chown -R " + place.owner() + ": " + data + "/member`",
-                "`systemctl start " + place.unit().name() + "`");
+    private Optional<Refusal> unread() {
+        var unit = chosen.place().unit();
+        return revision() > 0
+                ? Optional.empty()
+                : Optional.of(refusals.no(
+                        at() + " is a learner, so only its database can be used, and I cannot read that.",
+                        unit.running()
+                                ? "Run `" + unit.stopCommand() + "` on " + at() + ". Then ask again."
+                                : "Delete nothing, and ask " + BotCommand.diagnose(at()) + "."));
+    }
+
+    /// A voter that starts alone applies its whole log.
+    private Optional<Refusal> voterKeepsMore() {
+        return UnappliedLog.of(chosen).filter(log -> !log.isEmpty()).flatMap(log -> cluster.survivors().stream()
+                .filter(one -> !one.isLearner(cluster.seen()) && !one.crashes())
+                .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
+                .findFirst()
+                .map(voter -> refusals.no(
+                        at() + " is a learner, so only its database can be used. That lacks " + log.words()
+                                + ". The voter " + voter.place().address() + " has them, and would keep them.",
+                        "Ask " + BotCommand.recover(voter.place().address()).losing(lost()) + ".")));
+    }
+
+    /// The alarms of a member that answers are not read, so the plan always clears them.
+    private NewCluster.Source source() {
+        var facts = chosen.place().host().facts();
+        return new NewCluster.Source(
+                "database",
+                Action.RestoreData.databaseAside(Stamp.suffix(cluster.seen())),
+                facts.data().flatMap(HostView.DataDirectory::times).map(DataTimes::written).orElse(cluster.seen().at()),
+                revision(),
+                HostGuards.databaseBytes(facts.memberBytes()),
+                true);
+    }
+
+    private Plan plan(List<Step> stopping, NewCluster anew, Genesis genesis) {
+        var all = Stream.concat(Stream.of(chosen.place()), others().stream()).toList();
+        var steps = new ArrayList<Step>();
+        stopping.forEach(step -> steps.addAll(disablingEach(step)));
+        // The learner's data goes last, so that it comes back first.
+        all.reversed().forEach(place -> steps.add(HostSteps.setAside(place, Stamp.suffix(cluster.seen()), Risk.DISASTER)));
+        steps.addAll(anew.start(genesis));
+        others().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
+        steps.addAll(anew.verify(genesis));
+        return new Plan(
+                "recover cluster " + ask.cluster() + " from " + at(),
+                ask,
+                genesis.clusterId(),
+                anew.version().toString(),
+                cluster.seen().at(),
+                Fingerprint.of(cluster.seen()),
+                cluster.arithmetic(),
+                all.stream().map(EtcdHost::focus).toList(),
+                remarks(anew, genesis),
+                steps);
+    }
+
+    /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
+    /// directory, on which a boot could bootstrap an empty cluster.
+    private List<Step> disablingEach(Step step) {
+        if (step.action() instanceof Action.Disable) {
+            return List.of();
+        }
+        return cluster.places().stream()
+                .filter(place -> step.action() instanceof Action.Fence(var host, _)
+                        && host.equals(place.address())
+                        && place.unit().startsAtBoot())
+                .findFirst()
+                .map(place -> List.of(HostSteps.disable(place, Risk.DISASTER), step))
+                .orElse(List.of(step));
+    }
+
+    private List<String> remarks(NewCluster anew, Genesis genesis) {
+        var remarks = new ArrayList<>(loss());
+        remarks.add(at() + " is a learner, which etcd cannot start alone. I restore its database as a new cluster of"
+                + " one. Data of the v2 API is not restored.");
+        remarks.add("Survivors, most data first: "
+                + cluster.survivors().stream().map(Survivor::line).collect(Collectors.joining("; ")) + ".");
+        remarks.addAll(cluster.furtherThan(List.of(chosen)));
+        StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
+        remarks.addAll(anew.remarks(genesis));
+        remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
+        lost().forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
+                + " network, it may still serve, and this plan discards the writes that only it has. It must never"
+                + " start with its old data again."));
+        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
+        remarks.addAll(anew.bootWarnings());
+        remarks.add(Plan.AFTERWARDS + "Restart every client that has a watch cache, such as kube-apiserver. " + at()
+                + " is the only member." + others().stream().findFirst()
+                        .map(next -> " Add the others one at a time. First ask " + BotCommand.add(next.address(), cluster.seen()) + ".")
+                        .orElse(" Ask " + BotCommand.DIAGNOSE + " how to add more."));
+        remarks.addAll(cluster.remarks());
+        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
+        return remarks;
+    }
+
+    private List<String> loss() {
+        var loss = "Writes that never reached " + at() + " will be lost. ";
+        var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
+        return UnappliedLog.of(chosen)
+                .map(log -> log.isEmpty()
+                        ? List.of(loss + Plan.keepingAllWrites(at().value()) + ", up to revision " + revision() + ".")
+                        : List.of(kept, "WARNING: The database on " + at() + " is behind its log. It lacks " + log.words()
+                                + ", which will be lost too. The log is moved aside, not deleted."))
+                .orElseGet(() -> List.of(kept + " Writes that are only in its log will be lost too. I cannot count them, because "
+                        + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log.")));
+    }
+
+    private long revision() {
+        return chosen.extent().map(DataExtent::revision).orElse(0L);
+    }
+
+    private List<Address> lost() {
+        return cluster.unreached().stream().map(HostView.Unreached::address).toList();
+    }
+
+    private List<EtcdHost> others() {
+        return cluster.places().stream().filter(place -> !place.address().equals(at())).toList();
+    }
+
+    private Address at() {
+        return chosen.place().address();
     }
 }

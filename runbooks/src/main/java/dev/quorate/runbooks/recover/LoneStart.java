@@ -40,9 +40,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
-        return new LoneLearner(ask, cluster, refusals, chosen)
-                .refusal()
-                .or(this::room)
+        if (chosen.isLearner(cluster.seen())) {
+            return new LoneLearner(ask, cluster, refusals, chosen).plan(stopping());
+        }
+        return room()
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Overrides.standingAlone(
                                 refusals,
@@ -97,7 +98,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var all = new ArrayList<EtcdHost>();
         all.add(chosen.place());
         all.addAll(others());
-        steps.addAll(StaleMajority.by(ask, cluster).isPresent() ? givingUpTheMajority() : stoppingAll());
+        steps.addAll(stopping());
         var lone = new LoneMember(ask, cluster, chosen, forced);
         steps.add(lone.copy());
         if (isOld()) {
@@ -143,6 +144,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
+    }
+
+    private List<Step> stopping() {
+        return StaleMajority.by(ask, cluster).isPresent() ? givingUpTheMajority() : stoppingAll();
     }
 
     private List<Step> stoppingAll() {

@@ -16,27 +16,27 @@ import java.util.stream.Stream;
 /// lower one keeps its cache and misses all changes, without an error.
 ///
 /// - `etcd`: stands in for a restore tool that does not tell its version
-record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
-    /// For writes that nobody saw, for each week since the snapshot: 1,650 a second.
+record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Source source, Version etcd) {
+    /// For writes that nobody saw, for each week since the source was written: 1,650 a second.
     private static final long WEEKLY_MARGIN = 1_000_000_000;
 
     /// Zero unless the tools on all hosts can do it, because the restored members must be equal.
     long by() {
         var weeks =
-                Math.max(0, Duration.between(snapshot.at(), cluster.seen().at()).toDays() / 7);
-        return unable().isPresent() ? 0 : highest() - snapshot.revision() + (weeks + 1) * WEEKLY_MARGIN;
+                Math.max(0, Duration.between(source.at(), cluster.seen().at()).toDays() / 7);
+        return unable().isPresent() ? 0 : highest() - source.revision() + (weeks + 1) * WEEKLY_MARGIN;
     }
 
     List<String> remarks() {
         return unable().map(place -> List.of(goesBack(), because(place)))
-                .orElseGet(() -> List.of("Revisions jump ahead to " + (snapshot.revision() + by())
+                .orElseGet(() -> List.of("Revisions jump ahead to " + (source.revision() + by())
                         + ", so that no watcher sees a revision twice. The highest that I have seen is " + highest()
                         + "."));
     }
 
     private String goesBack() {
-        return "WARNING: revisions go back to " + snapshot.revision()
-                + (highest() > snapshot.revision() ? ", from " + highest() + " or more" : "")
+        return "WARNING: revisions go back to " + source.revision()
+                + (highest() > source.revision() ? ", from " + highest() + " or more" : "")
                 + ". Afterwards restart every client that watches or caches keys (each kube-apiserver, Patroni,"
                 + " Calico, CoreDNS). Otherwise it serves stale data without an error.";
     }
@@ -52,7 +52,7 @@ record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
 
     /// The tool's own version decides; it may be older or newer than etcd.
     private Optional<EtcdHost> unable() {
-        return cluster.places().stream()
+        return founders.stream()
                 .filter(place ->
                         !place.host().facts().restorerVersion().orElse(etcd).bumpsRevisions())
                 .findFirst();
@@ -61,7 +61,7 @@ record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
     private long highest() {
         var seen = cluster.seen();
         return Stream.of(
-                        Stream.of(snapshot.revision(), seen.lineage().reached()),
+                        Stream.of(source.revision(), seen.lineage().reached()),
                         ServingCluster.of(cluster).stream()
                                 .map(now -> now.health().revision()),
                         seen.snapshots().stream().map(Snapshot::revision),

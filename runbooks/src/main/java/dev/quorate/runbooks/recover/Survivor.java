@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
@@ -31,18 +32,21 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
         return copy.flatMap(Copy::end);
     }
 
+    /// The database of a member that does not answer.
+    Optional<DatabaseEnd> database() {
+        return place.host().facts().data().flatMap(HostView.DataDirectory::database);
+    }
+
     Optional<DataExtent> extent() {
         return copy.map(Copy::extent);
     }
 
-    /// Whether the member is a learner according to its own database or to the cluster's current member list.
+    /// Whether the member is a learner according to its own answer or database, or to the current member list.
     boolean isLearner(ClusterState seen) {
-        return place.host()
-                        .facts()
-                        .data()
-                        .flatMap(HostView.DataDirectory::database)
+        return database()
                         .filter(stored -> stored.learners().contains(log.member()))
                         .isPresent()
+                || seen.answeringAs(log.member()).filter(view -> view.status().learner()).isPresent()
                 || (seen.health() instanceof ClusterHealth.Clear health
                         && health.member(log.member()).filter(Member::learner).isPresent());
     }

@@ -58,7 +58,7 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
 
     /// A mask that stayed would be in the way of a later `add member`. It stays only on a unit that cannot be
     /// disabled, because another unit may pull that in.
-    private static Optional<Step> release(EtcdHost host) {
+    public static Optional<Step> release(EtcdHost host) {
         if (host.unit().isPod()) {
             return Optional.of(PodSteps.startKubeletAlone(host));
         }

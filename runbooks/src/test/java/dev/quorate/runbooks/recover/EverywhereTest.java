@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Runbook;
@@ -151,13 +152,12 @@ class EverywhereTest {
         var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
         assertThat(new Health().answer(Optional.empty(), scene.state(), Planner.NONE).text()).contains(both);
-        assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.4", scene)
-                        .refusal()
-                        .text())
-                .contains(
-                        "10.0.1.4 was a learner, and etcd panics when a learner is started alone",
-                        "snapshot restore ",
-                        "/member.learner/snap/db --skip-hash-check --name ");
+        var plan = recovering(scene, 4);
+        assertThat(plan.founders()).containsExactly(Scene.address(4));
+        assertThat(plan.actions(Action.StartAlone.class)).isEmpty();
+        assertThat(plan.actions(Action.SetAside.class)).hasSize(4);
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains(both + ". I stop the healthy members"));
+        assertThat(plan.forecast().last().voters()).isEqualTo(1);
     }
 
     /// No member answers, so only the databases show that the learner has no vote.

@@ -1,0 +1,281 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Genesis;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The steps that found a new cluster from a file in each founder's data directory. A fresh token gives it a different
+/// id, which is known in advance, so no old member that comes back can talk to it.
+///
+/// - `places`: the founders
+/// - `replaced`: the id of the data that is set aside, if the look shows it
+record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source source, Optional<ClusterId> replaced) {
+    /// What is restored.
+    ///
+    /// - `kind`: what people call it
+    /// - `file`: its path in the data directory
+    /// - `at`: when it was last written
+    record Source(String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms) {
+        String entry() {
+            return file.split("/", 2)[0];
+        }
+    }
+
+    /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore.
+    Planned plan(Refusals refusals, Function<Genesis, Planned> plan) {
+        return refusal(refusals)
+                .<Planned>map(refusal -> refusal)
+                .or(() -> Genesis.of(token(), founders()).map(plan))
+                .orElseGet(() -> refusals.no(
+                        "Two hosts have the same peer URL or would get the same name.",
+                        "Correct their settings, then ask again."));
+    }
+
+    private Optional<Refusal> refusal(Refusals refusals) {
+        var unowned = cluster.bare().stream()
+                .filter(host -> cluster.seen().answered().stream()
+                        .anyMatch(view -> view.endpoint().address().equals(host)))
+                .findFirst();
+        if (unowned.isPresent()) {
+            return Optional.of(refusals.no(
+                    "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
+                    "Run it from a unit, or end that process. Then ask again."));
+        }
+        var version = version();
+        return places.stream()
+                .flatMap(place -> withoutTool(refusals, place)
+                        .or(() -> new HostGuards(refusals, cluster.seen(), place).spaceFor(version, source.bytes()))
+                        .stream())
+                .findFirst();
+    }
+
+    /// Checked up front: a missing tool found after the fences would lengthen the outage.
+    private Optional<Refusal> withoutTool(Refusals refusals, EtcdHost place) {
+        return place.host().facts().restorer().isPresent()
+                ? Optional.empty()
+                : Optional.of(refusals.no(
+                        place.address()
+                                + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
+                                + " /opt/bin. I need it to restore a " + source.kind() + ".",
+                        "Install it there, in the same version as etcd. Then ask again."));
+    }
+
+    /// Restores and starts all founders, which must be fenced, have no data, and have the source.
+    List<Step> start(Genesis genesis) {
+        var steps = new ArrayList<Step>();
+        places.forEach(place -> steps.add(restore(place, log(place, genesis))));
+        places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
+        steps.addAll(starts(genesis));
+        return steps;
+    }
+
+    List<Step> verify(Genesis genesis) {
+        var steps = new ArrayList<>(proofs());
+        places.forEach(
+                place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
+        return steps;
+    }
+
+    List<String> remarks(Genesis genesis) {
+        var remarks = new ArrayList<String>();
+        remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
+                + ". You need not change `cluster-id` in my configuration.");
+        remarks.addAll(jump().remarks());
+        return remarks;
+    }
+
+    /// Names the hosts that would start etcd on an empty data directory if they booted during the run.
+    List<String> bootWarnings() {
+        return cluster.places().stream()
+                .filter(place -> !canBeEnabled(place))
+                .map(place -> "WARNING: " + place.unit().name() + " on " + place.address() + " is "
+                        + place.unit().enablement()
+                        + ", so I cannot disable it. Do not reboot that host during the run.")
+                .toList();
+    }
+
+    /// The source brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the same.
+    private List<Step> proofs() {
+        var revision = source.revision() + bump();
+        return !source.mayHaveAlarms()
+                ? List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120))
+                : List.of(
+                        VerifySteps.that(
+                                ask,
+                                "Verify that all members answer",
+                                new ClusterCheck.HealthyVoters(places.size()),
+                                120),
+                        StoredAlarms.clear(ask, StoredAlarms.quota(places)),
+                        VerifySteps.allBack(ask, places.size()),
+                        VerifySteps.that(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
+    }
+
+    private Step restore(EtcdHost place, HostView.WalIdentity log) {
+        var at = place.address();
+        return new Step(
+                "Restore the " + source.kind() + " on " + at,
+                Risk.DISASTER,
+                at.value(),
+                new HostCheck.DataEntry(at, place.data(), source.entry()),
+                new Action.RestoreData(
+                        at,
+                        place.data(),
+                        source.file(),
+                        place.host().facts().restorer().orElseThrow(),
+                        owner(place),
+                        name(place),
+                        initialCluster(),
+                        token(),
+                        cluster.peerUrl(place),
+                        bump()),
+                new HostCheck.HoldsLog(at, place.data(), log),
+                new Undo.By(
+                        "move the restored data on " + at + " aside",
+                        List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(cluster.seen()))),
+                        new HostCheck.NoData(at, place.data())),
+                1800);
+    }
+
+    /// kubespray runs etcd as root in a directory of the user `etcd`. Given to that user, the data would get
+    /// files of root's at the first start, and no later plan could copy it. A wrapper may drop privileges, so
+    /// it does not count.
+    private static String owner(EtcdHost place) {
+        var unit = place.unit();
+        var isRoot = unit.user().isEmpty() || unit.user().equals("root");
+        return isRoot
+                        && unit.container().isEmpty()
+                        && unit.arguments().stream().limit(1).anyMatch(program -> program.endsWith("/etcd"))
+                ? "root"
+                : place.owner();
+    }
+
+    private Check holds(EtcdHost place, Genesis genesis) {
+        return new HostCheck.HoldsLog(place.address(), place.data(), log(place, genesis));
+    }
+
+    /// Nothing is undone once a majority answers, because it serves clients and their writes exist nowhere else.
+    private List<Step> starts(Genesis genesis) {
+        var majority = places.size() / 2 + 1;
+        var steps = new ArrayList<Step>();
+        places.subList(0, majority).forEach(place -> steps.addAll(bringUp(place, genesis)));
+        steps.add(VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
+                .sealing("clients write to the restored cluster from here on"));
+        places.subList(majority, places.size())
+                .forEach(place -> bringUp(place, genesis).forEach(step -> steps.add(step.forGood())));
+        return steps;
+    }
+
+    /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.
+    private List<Step> bringUp(EtcdHost place, Genesis genesis) {
+        return canBeEnabled(place)
+                ? List.of(enable(place, genesis), start(place, genesis))
+                : List.of(start(place, genesis));
+    }
+
+    private static boolean canBeEnabled(EtcdHost place) {
+        return place.unit().startsAtBoot() || place.unit().enablement().equals("disabled");
+    }
+
+    private Step enable(EtcdHost place, Genesis genesis) {
+        var usual = HostSteps.enable(place);
+        return new Step(
+                usual.title(),
+                Risk.DISASTER,
+                usual.target(),
+                holds(place, genesis),
+                usual.action(),
+                usual.after(),
+                usual.undo(),
+                usual.waitSeconds());
+    }
+
+    /// The undo disables before it masks: a mask hides whether a boot starts the unit.
+    private Step start(EtcdHost place, Genesis genesis) {
+        var at = place.address();
+        var unit = place.unit().name();
+        return new Step(
+                "Start " + unit + " on " + at,
+                Risk.DISASTER,
+                at.value(),
+                holds(place, genesis),
+                new Action.Start(at, unit, cluster.peerUrl(place)),
+                new HostCheck.Runs(at, unit),
+                canBeEnabled(place)
+                        ? new Undo.By(
+                                "disable, stop and mask " + unit + " on " + at,
+                                List.of(new Action.Disable(at, unit), new Action.Fence(at, unit)),
+                                new HostCheck.Fenced(at, unit))
+                        : new Undo.By(
+                                "stop and mask " + unit + " on " + at,
+                                List.of(new Action.Fence(at, unit)),
+                                new HostCheck.Fenced(at, unit)),
+                60);
+    }
+
+    private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {
+        MemberId member =
+                Optional.ofNullable(genesis.memberIds().get(name(place))).orElseThrow();
+        return new HostView.WalIdentity(member, genesis.clusterId());
+    }
+
+    private List<Genesis.Founder> founders() {
+        return places.stream()
+                .map(place -> new Genesis.Founder(name(place), List.of(cluster.peerUrl(place))))
+                .toList();
+    }
+
+    private String initialCluster() {
+        return places.stream()
+                .map(place -> name(place) + "=" + cluster.peerUrl(place))
+                .collect(Collectors.joining(","));
+    }
+
+    /// Uses the address, which is unique whatever the settings say. Each member publishes its own name when it starts.
+    private static String name(EtcdHost place) {
+        return place.address().value();
+    }
+
+    Version version() {
+        return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
+    }
+
+    private RevisionJump jump() {
+        return new RevisionJump(cluster, places, source, version());
+    }
+
+    private long bump() {
+        return jump().by();
+    }
+
+    /// Names the id that is replaced, even if it is an earlier one or not on record yet.
+    private String token() {
+        var lineage = cluster.seen().lineage();
+        return replaced.filter(lineage::accepts).map(Lineage::of).orElse(lineage).token(Stamp.suffix(cluster.seen()));
+    }
+}

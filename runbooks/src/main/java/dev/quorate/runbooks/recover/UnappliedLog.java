@@ -1,0 +1,40 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.LogEntry;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The end of a member's log that its database lacks. A start would apply it, but a restore reads only the database.
+///
+/// - `applied`: the index that the database has reached
+/// - `committed`: how many committed entries follow, up to the last one that may write keys
+/// - `uncommitted`: how many entries follow those that are marked as committed. They may have been acknowledged
+record UnappliedLog(long applied, long committed, long uncommitted) {
+    /// Returns nothing while etcd runs, and for a log that cannot be read.
+    static Optional<UnappliedLog> of(Survivor one) {
+        return one.end().flatMap(end -> one.database().map(database -> {
+            // The database's index may stand still while no key changes, so the last write decides where it is known.
+            var lastWrite = database.lastWrite().map(LogEntry::index).orElse(end.commit());
+            return new UnappliedLog(
+                    database.index(),
+                    Math.max(0, lastWrite - database.index()),
+                    Math.max(0, end.index() - Math.max(end.commit(), database.index())));
+        }));
+    }
+
+    boolean isEmpty() {
+        return committed == 0 && uncommitted == 0;
+    }
+
+    /// For people: `up to 3 committed writes and 1 unconfirmed write after log index 310`.
+    String words() {
+        return "up to "
+                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "unconfirmed")).collect(Collectors.joining(" and "))
+                + " after log index " + applied;
+    }
+
+    private static Stream<String> counted(long count, String kind) {
+        return count == 0 ? Stream.empty() : Stream.of(count + " " + kind + (count == 1 ? " write" : " writes"));
+    }
+}
