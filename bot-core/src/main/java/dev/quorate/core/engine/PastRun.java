@@ -36,7 +36,10 @@ record PastRun(
         boolean touched,
         boolean served,
         long revision,
-        List<Address> hosts, List<Address> leftToJoin, boolean replaces, Instant at) {
+        List<Address> hosts,
+        List<Address> leftToJoin,
+        boolean replaces,
+        Instant at) {
     enum Kind {
         ORDINARY,
         RECOVERY,
@@ -62,7 +65,7 @@ record PastRun(
                 plan.focus().stream().map(HostFocus::address).toList(),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
-entries.getLast().at());
+                entries.getLast().at());
     }
 
     /// `quiet` is on record without a look.

@@ -87,7 +87,8 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case Action.CommitLog on -> at(on, "Commit its whole log", Part.ALONE);
             case Action.StartAlone on -> at(on, "Start as the only member", Part.ALONE);
             case Action.SendSnapshot on -> at(on, "Upload the snapshot", Part.RESTORE);
-            case Action.RestoreData on -> at(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", Part.RESTORE);
+            case Action.RestoreData on ->
+                at(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", Part.RESTORE);
             case Action.RemoveDropIn on -> at(on, REMOVE_SETTINGS, Part.TIDY);
             case Action.RemoveSettings on -> at(on, REMOVE_SETTINGS, Part.TIDY);
             case Action.Reload on -> at(on, endsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", Part.TIDY);

@@ -205,7 +205,8 @@ public final class Commands {
                 sudo(
                         at,
                         restorer(made) + " snapshot restore " + made.dataDirectory() + "/"
-                                + made.snapshotName() + (made.fromAside().isPresent() ? " --skip-hash-check" : "") + " --name " + made.memberName() + " --initial-cluster "
+                                + made.snapshotName() + (made.fromAside().isPresent() ? " --skip-hash-check" : "")
+                                + " --name " + made.memberName() + " --initial-cluster "
                                 + made.initialCluster() + " --initial-cluster-token " + made.token()
                                 + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
                                 + (made.bump() > 0 ? " --bump-revision " + made.bump() + " --mark-compacted" : "")),

@@ -55,7 +55,9 @@ public record Forecast(List<Row> rows) {
         return effects.host().filter(_ -> stops && !restores.isEmpty()).stream()
                 .flatMap(host -> now.seats().stream()
                         .filter(seat -> seat.peerUrl().address().equals(host)
-                                || restores.stream().anyMatch(made -> made.host().equals(host) && made.peerUrl().equals(seat.peerUrl()))))
+                                || restores.stream()
+                                        .anyMatch(made -> made.host().equals(host)
+                                                && made.peerUrl().equals(seat.peerUrl()))))
                 .findFirst()
                 .map(seat -> now.after(new Change.Stop(seat.id())))
                 .orElseGet(() -> now.after(effects.quorum()));

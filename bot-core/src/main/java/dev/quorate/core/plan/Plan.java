@@ -106,7 +106,10 @@ public record Plan(
     public Optional<Address> survivor() {
         return steps.stream()
                 .filter(step -> step.effects().quorum() instanceof Change.StandAlone
-                        || step.action().as(Action.RestoreData.class).flatMap(Action.RestoreData::fromAside).isPresent())
+                        || step.action()
+                                .as(Action.RestoreData.class)
+                                .flatMap(Action.RestoreData::fromAside)
+                                .isPresent())
                 .flatMap(step -> step.effects().host().stream())
                 .findFirst();
     }
@@ -118,7 +121,10 @@ public record Plan(
 
     /// Returns the hosts that a restore stops and empties, and leaves to a later `add member`.
     public List<Address> leftToJoin() {
-        return focus.stream().map(HostFocus::address).filter(host -> makesItAnew() && !founders().contains(host)).toList();
+        return focus.stream()
+                .map(HostFocus::address)
+                .filter(host -> makesItAnew() && !founders().contains(host))
+                .toList();
     }
 
     /// Whether the card says that a start makes an upgrade final. A restart says so by its point of no return.

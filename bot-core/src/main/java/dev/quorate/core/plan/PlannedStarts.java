@@ -76,8 +76,9 @@ public record PlannedStarts(Plan plan) {
             members = members.after(step.effects().quorum());
         }
         var kind = kind(number, action, members);
-        var voters =
-                kind == Kind.RESTORED ? plan.founders().size() : members.quorum().voters();
+        var voters = kind == Kind.RESTORED
+                ? plan.founders().size()
+                : members.quorum().voters();
         return new StartRequest(
                 host,
                 kind,

@@ -22,7 +22,19 @@ final class LineagesTest {
     private static final List<Address> HOSTS = List.of(Scene.address(1));
 
     private static PastRun done(Kind kind, ClusterId id) {
-        return new PastRun(kind, id, Optional.empty(), Optional.empty(), RunState.DONE, true, true, 0, HOSTS, List.of(), false, Scene.AT);
+        return new PastRun(
+                kind,
+                id,
+                Optional.empty(),
+                Optional.empty(),
+                RunState.DONE,
+                true,
+                true,
+                0,
+                HOSTS,
+                List.of(),
+                false,
+                Scene.AT);
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
@@ -58,7 +70,10 @@ final class LineagesTest {
                 true,
                 false,
                 77,
-                HOSTS, List.of(), false, Scene.AT);
+                HOSTS,
+                List.of(),
+                false,
+                Scene.AT);
 
         var lineage = of(Optional.empty(), cut);
 
@@ -82,7 +97,10 @@ final class LineagesTest {
                 true,
                 true,
                 0,
-                HOSTS, List.of(), false, Scene.AT);
+                HOSTS,
+                List.of(),
+                false,
+                Scene.AT);
 
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST), restore);
 

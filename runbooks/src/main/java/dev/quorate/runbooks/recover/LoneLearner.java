@@ -32,7 +32,12 @@ import java.util.stream.Stream;
 record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopping) {
-        var anew = new NewCluster(ask, cluster, List.of(chosen.place()), source(), Optional.of(chosen.log().cluster()));
+        var anew = new NewCluster(
+                ask,
+                cluster,
+                List.of(chosen.place()),
+                source(),
+                Optional.of(chosen.log().cluster()));
         return unread().or(this::voterKeepsMore)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> anew.plan(refusals, genesis -> plan(stopping, anew, genesis)));
@@ -51,14 +56,18 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
 
     /// A voter that starts alone applies its whole log.
     private Optional<Refusal> voterKeepsMore() {
-        return UnappliedLog.of(chosen).filter(log -> !log.isEmpty()).flatMap(log -> cluster.survivors().stream()
-                .filter(one -> !one.isLearner(cluster.seen()) && !one.crashes())
-                .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
-                .findFirst()
-                .map(voter -> refusals.no(
-                        at() + " is a learner, so only its database can be used. That lacks " + log.words()
-                                + ". The voter " + voter.place().address() + " has them, and would keep them.",
-                        "Ask " + BotCommand.recover(voter.place().address()).losing(lost()) + ".")));
+        return UnappliedLog.of(chosen)
+                .filter(log -> !log.isEmpty())
+                .flatMap(log -> cluster.survivors().stream()
+                        .filter(one -> !one.isLearner(cluster.seen()) && !one.crashes())
+                        .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
+                        .findFirst()
+                        .map(voter -> refusals.no(
+                                at() + " is a learner, so only its database can be used. That lacks " + log.words()
+                                        + ". The voter " + voter.place().address() + " has them, and would keep them.",
+                                "Ask "
+                                        + BotCommand.recover(voter.place().address())
+                                                .losing(lost()) + ".")));
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.
@@ -67,7 +76,10 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         return new NewCluster.Source(
                 "database",
                 Action.RestoreData.databaseAside(Stamp.suffix(cluster.seen())),
-                facts.data().flatMap(HostView.DataDirectory::times).map(DataTimes::written).orElse(cluster.seen().at()),
+                facts.data()
+                        .flatMap(HostView.DataDirectory::times)
+                        .map(DataTimes::written)
+                        .orElse(cluster.seen().at()),
                 revision(),
                 HostGuards.databaseBytes(facts.memberBytes()),
                 true);
@@ -78,7 +90,8 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         var steps = new ArrayList<Step>();
         stopping.forEach(step -> steps.addAll(disablingEach(step)));
         // The learner's data goes last, so that it comes back first.
-        all.reversed().forEach(place -> steps.add(HostSteps.setAside(place, Stamp.suffix(cluster.seen()), Risk.DISASTER)));
+        all.reversed()
+                .forEach(place -> steps.add(HostSteps.setAside(place, Stamp.suffix(cluster.seen()), Risk.DISASTER)));
         steps.addAll(anew.start(genesis));
         others().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
         steps.addAll(anew.verify(genesis));
@@ -126,8 +139,11 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
         remarks.addAll(anew.bootWarnings());
         remarks.add(Plan.AFTERWARDS + "Restart every client that has a watch cache, such as kube-apiserver. " + at()
-                + " is the only member." + others().stream().findFirst()
-                        .map(next -> " Add the others one at a time. First ask " + BotCommand.add(next.address(), cluster.seen()) + ".")
+                + " is the only member."
+                + others().stream()
+                        .findFirst()
+                        .map(next -> " Add the others one at a time. First ask "
+                                + BotCommand.add(next.address(), cluster.seen()) + ".")
                         .orElse(" Ask " + BotCommand.DIAGNOSE + " how to add more."));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
@@ -140,10 +156,13 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         return UnappliedLog.of(chosen)
                 .map(log -> log.isEmpty()
                         ? List.of(loss + Plan.keepingAllWrites(at().value()) + ", up to revision " + revision() + ".")
-                        : List.of(kept, "WARNING: The database on " + at() + " is behind its log. It lacks " + log.words()
-                                + ", which will be lost too. The log is moved aside, not deleted."))
-                .orElseGet(() -> List.of(kept + " Writes that are only in its log will be lost too. I cannot count them, because "
-                        + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log.")));
+                        : List.of(
+                                kept,
+                                "WARNING: The database on " + at() + " is behind its log. It lacks " + log.words()
+                                        + ", which will be lost too. The log is moved aside, not deleted."))
+                .orElseGet(() -> List.of(
+                        kept + " Writes that are only in its log will be lost too. I cannot count them, because "
+                                + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log.")));
     }
 
     private long revision() {
@@ -155,7 +174,9 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
     }
 
     private List<EtcdHost> others() {
-        return cluster.places().stream().filter(place -> !place.address().equals(at())).toList();
+        return cluster.places().stream()
+                .filter(place -> !place.address().equals(at()))
+                .toList();
     }
 
     private Address at() {

@@ -276,6 +276,9 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     /// Names the id that is replaced, even if it is an earlier one or not on record yet.
     private String token() {
         var lineage = cluster.seen().lineage();
-        return replaced.filter(lineage::accepts).map(Lineage::of).orElse(lineage).token(Stamp.suffix(cluster.seen()));
+        return replaced.filter(lineage::accepts)
+                .map(Lineage::of)
+                .orElse(lineage)
+                .token(Stamp.suffix(cluster.seen()));
     }
 }

@@ -33,8 +33,18 @@ import java.util.stream.Stream;
 record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot snapshot) {
     Planned plan() {
         var source = new NewCluster.Source(
-                "snapshot", snapshotName(), snapshot.at(), snapshot.revision(), snapshot.bytes(), !snapshot.alarms().isEmpty());
-        var anew = new NewCluster(ask, cluster, cluster.places(), source, serving().map(now -> now.health().id()));
+                "snapshot",
+                snapshotName(),
+                snapshot.at(),
+                snapshot.revision(),
+                snapshot.bytes(),
+                !snapshot.alarms().isEmpty());
+        var anew = new NewCluster(
+                ask,
+                cluster,
+                cluster.places(),
+                source,
+                serving().map(now -> now.health().id()));
         return anew.plan(refusals, genesis -> plan(anew, genesis));
     }
 

@@ -46,7 +46,9 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
         return database()
                         .filter(stored -> stored.learners().contains(log.member()))
                         .isPresent()
-                || seen.answeringAs(log.member()).filter(view -> view.status().learner()).isPresent()
+                || seen.answeringAs(log.member())
+                        .filter(view -> view.status().learner())
+                        .isPresent()
                 || (seen.health() instanceof ClusterHealth.Clear health
                         && health.member(log.member()).filter(Member::learner).isPresent());
     }

@@ -13,14 +13,16 @@ import java.util.stream.Stream;
 record UnappliedLog(long applied, long committed, long uncommitted) {
     /// Returns nothing while etcd runs, and for a log that cannot be read.
     static Optional<UnappliedLog> of(Survivor one) {
-        return one.end().flatMap(end -> one.database().map(database -> {
-            // The database's index may stand still while no key changes, so the last write decides where it is known.
-            var lastWrite = database.lastWrite().map(LogEntry::index).orElse(end.commit());
-            return new UnappliedLog(
-                    database.index(),
-                    Math.max(0, lastWrite - database.index()),
-                    Math.max(0, end.index() - Math.max(end.commit(), database.index())));
-        }));
+        return one.end()
+                .flatMap(end -> one.database().map(database -> {
+                    // The database's index may stand still while no key changes, so the last write decides where it is
+                    // known.
+                    var lastWrite = database.lastWrite().map(LogEntry::index).orElse(end.commit());
+                    return new UnappliedLog(
+                            database.index(),
+                            Math.max(0, lastWrite - database.index()),
+                            Math.max(0, end.index() - Math.max(end.commit(), database.index())));
+                }));
     }
 
     boolean isEmpty() {
@@ -30,7 +32,8 @@ record UnappliedLog(long applied, long committed, long uncommitted) {
     /// For people: `up to 3 committed writes and 1 unconfirmed write after log index 310`.
     String words() {
         return "up to "
-                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "unconfirmed")).collect(Collectors.joining(" and "))
+                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "unconfirmed"))
+                        .collect(Collectors.joining(" and "))
                 + " after log index " + applied;
     }
 

@@ -105,7 +105,9 @@ class EverywhereTest {
             var both = "the healthy two hold revision " + revision + ", 10.0.1.1 has revision 298";
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
-            assertThat(new Health().answer(Optional.empty(), scene.state(), Planner.NONE).text())
+            assertThat(new Health()
+                            .answer(Optional.empty(), scene.state(), Planner.NONE)
+                            .text())
                     .contains("is degraded", both, "\n  recover cluster from 10.0.1.1\n");
             assertThat(recovering(scene, 1).steps())
                     .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
@@ -151,12 +153,15 @@ class EverywhereTest {
                 .host(4, host -> stopped(host, 298));
         var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
-        assertThat(new Health().answer(Optional.empty(), scene.state(), Planner.NONE).text()).contains(both);
+        assertThat(new Health()
+                        .answer(Optional.empty(), scene.state(), Planner.NONE)
+                        .text())
+                .contains(both);
         var plan = recovering(scene, 4);
         assertThat(plan.founders()).containsExactly(Scene.address(4));
         assertThat(plan.actions(Action.StartAlone.class)).isEmpty();
         assertThat(plan.actions(Action.SetAside.class)).hasSize(4);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains(both + ". I stop the healthy members"));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: " + both));
         assertThat(plan.forecast().last().voters()).isEqualTo(1);
     }
 

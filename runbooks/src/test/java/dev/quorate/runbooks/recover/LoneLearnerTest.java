@@ -39,9 +39,8 @@ class LoneLearnerTest {
 
     private static void holds(SceneHost host, LogEnd end, long lastWrite) {
         host.end = Optional.of(end);
-        host.database = Optional.of(new DatabaseEnd(298, 310)
-                .with(Set.of(Scene.id(2)))
-                .logged(Optional.of(new LogEntry(2, lastWrite, 0))));
+        host.database = Optional.of(
+                new DatabaseEnd(298, 310).with(Set.of(Scene.id(2))).logged(Optional.of(new LogEntry(2, lastWrite, 0))));
     }
 
     private static LogEnd end(long index, long commit) {
@@ -135,12 +134,16 @@ class LoneLearnerTest {
         try (var bot = interrupted()) {
             var before = revisionOnDisk(bot);
 
-            assertThat(runs(bot, ASK)).startsWith("done: ").contains("at 10.0.1.3`", "these hosts: 10.0.1.2, 10.0.1.3.");
+            assertThat(runs(bot, ASK))
+                    .startsWith("done: ")
+                    .contains("at 10.0.1.3`", "these hosts: 10.0.1.2, 10.0.1.3.");
             bot.dieAndReturn();
 
             assertThat(status(bot, 2).clusterId()).isNotEqualTo(bot.pinned.orElseThrow());
             assertThat(status(bot, 2).revision()).isGreaterThan(before);
-            assertThat(new Lineages(bot.journal).of(bot.watched().inventory()).heldDown()).contains(Scene.address(3)).doesNotContain(Scene.address(2));
+            assertThat(new Lineages(bot.journal).of(bot.watched().inventory()).heldDown())
+                    .contains(Scene.address(3))
+                    .doesNotContain(Scene.address(2));
             assertThat(bot.answer("bob", "diagnose")).containsPattern("add member \\S+ at 10.0.1.3");
             assertThat(runs(bot, "add member node3 at 10.0.1.3")).startsWith("done: ");
         }
