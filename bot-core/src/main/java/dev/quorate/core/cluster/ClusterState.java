@@ -89,8 +89,17 @@ public record ClusterState(
                 .toList();
     }
 
-    /// Whether a log on this host would be that of a former member: the host has no endpoint, and starts no etcd.
+    /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no member list has the member of its log.
     public boolean isRetired(Address host) {
+        return looksRetired(host)
+                && facts(host)
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> lastMemberList().stream().anyMatch(member -> member.id().equals(log.member())))
+                        .isEmpty();
+    }
+
+    boolean looksRetired(Address host) {
         return endpoints.stream().noneMatch(view -> view.endpoint().address().equals(host))
                 && unit(host)
                         .filter(unit -> unit.startsAtBoot() || unit.running() || unit.masked())

@@ -17,7 +17,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             return new Membership(clear.members(), Optional.empty());
         }
-        var hosts = seen.addresses().stream().filter(host -> !seen.isRetired(host)).toList();
+        var hosts = seen.addresses().stream().filter(host -> !seen.looksRetired(host)).toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
                 .map(host -> new Membership(reported(host, seen).orElseGet(() -> stored(host, seen)), Copy.on(host, seen)))
                 .filter(known -> !known.members().isEmpty())
@@ -40,10 +40,11 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 .findFirst();
     }
 
-    /// A list without its own member is that of a snapshot, from before the restore.
+    /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was removed.
     private static List<Member> stored(Address host, ClusterState seen) {
         var entries = data(host, seen).flatMap(HostView.DataDirectory::database).map(DatabaseEnd::members).orElse(List.of());
-        return entries.stream().anyMatch(entry -> holds(host, entry, seen)) ? placed(entries, seen) : List.of();
+        var hasRun = data(host, seen).flatMap(HostView.DataDirectory::end).filter(end -> end.term() > 1).isPresent();
+ return hasRun || entries.stream().anyMatch(entry -> holds(host, entry, seen)) ? placed(entries, seen) : List.of();
     }
 
     /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or else

@@ -51,7 +51,7 @@ final class FewMembers implements Detector {
         var leftOut = outside.stream().filter(seen.lineage().heldDown()::contains).toList();
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW.inCluster("A plan that did not finish has left " + LostQuorum.names(leftOut) + " out of the cluster.")
+                : List.of(FEW.inCluster("A plan of mine has left " + LostQuorum.names(leftOut) + " out of the cluster.")
                         .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                         .curedBy(cures(leftOut, clear, seen)));
     }

@@ -60,7 +60,7 @@ final class NeverStarted implements Detector {
         return listed.stream()
                 .filter(member -> member.voter()
                         && !member.started()
-                        && seen.answeringAs(member.id()).isEmpty());
+                        && seen.answeringAs(member.id()).isEmpty() && !hasItsLog(member, seen));
     }
 
     private static Finding withQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {
@@ -148,5 +148,15 @@ final class NeverStarted implements Detector {
         return seen.endpoints().stream()
                 .anyMatch(view ->
                         view.endpoint().port() == member.peerUrls().getFirst().port());
+    }
+
+    /// A restore gives a member its data before its first start. It then only has to be started.
+    private static boolean hasItsLog(Member member, ClusterState seen) {
+        return seen.facts(member.address())
+                .flatMap(HostView.Facts::data)
+                .filter(data -> data.database().filter(stored -> stored.revision() > 1).isPresent())
+                .flatMap(HostView.DataDirectory::wal)
+                .filter(log -> log.member().equals(member.id()))
+                .isPresent();
     }
 }

@@ -63,7 +63,8 @@ final class UnreachableHost implements Detector {
                 .map(EndpointView.Silent.class::cast)
                 .filter(silent -> silent.kind() != EndpointView.Silence.TLS
                         && silent.kind() != EndpointView.Silence.TUNNEL
-                        && silent.kind() != EndpointView.Silence.DENIED)
+                        && silent.kind() != EndpointView.Silence.DENIED
+                        && (silent.kind() != EndpointView.Silence.BOT_LATE || hasNoRoute(host, seen)))
                 .findFirst();
     }
 
@@ -92,5 +93,9 @@ final class UnreachableHost implements Detector {
                 .filter(clue -> clue.at().isAfter(seen.at().minus(RECENT)))
                 .limit(1)
                 .toList();
+    }
+
+    private static boolean hasNoRoute(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.UNREACHABLE;
     }
 }

@@ -16,13 +16,14 @@ import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// What one run says about the past of its cluster.
 ///
 /// - `id`: that of its plan; for a restore, the new one
 /// - `replaced`: the id before a restore, if its plan names it
 /// - `suffix`: under which a restore sets the old data aside
-/// - `served`: whether it has passed a point of no return; after that a restored cluster has clients
+/// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
 /// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
 /// - `replaces`: whether its plan takes members out and brings their hosts back
@@ -60,12 +61,23 @@ record PastRun(
                 plan.actions(Action.SetAside.class).map(Action.SetAside::suffix).findFirst(),
                 run.state(),
                 run.touched(),
-                run.pointsPassed().stream().anyMatch(step -> step <= run.verified()),
+                run.pointsPassed().stream().anyMatch(step -> step <= run.verified()) || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
                 plan.focus().stream().map(HostFocus::address).toList(),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at());
+    }
+
+    /// A restore that was given up is not undone once its members may have elected a leader.
+    private static boolean leavesMajorityStarted(Progress run) {
+        var plan = run.request().plan();
+        var starts = IntStream.rangeClosed(1, plan.steps().size())
+                .filter(number -> plan.step(number).effects().starts().isPresent())
+                .boxed()
+                .toList();
+        var standing = starts.stream().filter(number -> number <= run.mark().step() || run.left().contains(number)).count();
+        return run.state() == RunState.FAILED && run.mark().isBack() && 2 * standing > starts.size();
     }
 
     /// `quiet` is on record without a look.

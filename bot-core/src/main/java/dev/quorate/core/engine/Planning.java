@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
@@ -65,9 +66,11 @@ public final class Planning {
                 .orElseThrow();
     }
 
-    /// Refuses before the runbook is asked: the cluster is another one, or something else manages its members.
+    /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something else manages its members.
     static Optional<Refusal> objection(Runbook runbook, Inventory cluster, ClusterState seen) {
         return AnotherCluster.refusal(seen)
+                .or(() -> Optional.of(new Refusal("I planned nothing for " + seen.name() + ".", "My machine is too slow for me to tell how all members are.", SlowBot.CURE + " Then ask again."))
+                        .filter(_ -> runbook.touchesMembers() && SlowBot.hidesAny(seen)))
                 .or(() -> manager(cluster, seen)
                         .filter(_ -> runbook.touchesMembers())
                         .map(manager -> new Refusal(

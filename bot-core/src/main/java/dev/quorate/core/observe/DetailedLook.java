@@ -3,6 +3,7 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
@@ -17,7 +18,11 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         var wanted = EnumSet.noneOf(Detail.class);
         wanted.addAll(step.before().details());
         wanted.addAll(step.after().details());
-        return wanted.isEmpty() ? seen : with(wanted, focus, seen, Optional.of(writes));
+        // A removal names no host, so the focus is still that of the step before. In a plan for several members it is another one.
+        var read = step.before() instanceof DataCheck.DownWithoutMore(_, var host) && focus.filter(one -> one.address().equals(host)).isEmpty()
+                ? new StoredData(cluster, clock).on(host, seen)
+                : seen;
+        return wanted.isEmpty() ? read : with(wanted, focus, read, Optional.of(writes));
     }
 
     public ClusterState atAllLogs(ClusterState seen) throws InterruptedException {

@@ -66,7 +66,7 @@ public record OwnTimeEtcd(EtcdPort etcd, Clock clock) implements EtcdPort, Forwa
             case HANDSHAKE -> port instanceof Contact.Open || lacks(read, Vitals.Part.CONNECTION);
             case DENIAL -> read.denial().isEmpty();
             case METRICS -> read.samples().isEmpty();
-            case KUBERNETES, USAGE -> false;
+            case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY -> false;
         };
     }
 

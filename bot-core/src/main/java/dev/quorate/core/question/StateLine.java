@@ -6,9 +6,11 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
+
 /// The first line of `health` and `diagnose`: what clients get from the cluster now.
 
 public final class StateLine {
@@ -36,7 +38,15 @@ public final class StateLine {
 
     /// Whether a look without a quorum says nothing about the cluster, since the fault may be the bot's.
     public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
-        return isOwnTrouble(findings) || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
+        return (isOwnTrouble(findings) && !isMajorityRefusing(seen)) || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
+    }
+
+    /// A slow bot misses answers, but a refused connection is no matter of time.
+    private static boolean isMajorityRefusing(ClusterState seen) {
+        var refusing = seen.endpoints().stream()
+                .filter(view -> view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
+                .count();
+        return SlowBot.hidesAny(seen) && 2 * refusing > seen.endpoints().size();
     }
 
     private static boolean seesNothing(ClusterState seen) {
@@ -63,6 +73,9 @@ public final class StateLine {
         if (!clear.alarms().isEmpty()) {
             return " is up, but writes are refused (alarm "
                     + clear.alarms().getFirst().kind() + "): " + count;
+        }
+        if (quorum.healthy() < quorum.voters() && SlowBot.hidesAny(seen)) {
+            return " has a quorum, and at least " + count + " I am too slow to tell for the rest.";
         }
         // A member has just read through a quorum, so some of the silent ones vote.
         if (!quorum.holds()) {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
@@ -150,7 +151,7 @@ final class OwnTimeTest {
     private Report health() throws InterruptedException {
         var health = new Health();
         return health.answer(
-                Optional.empty(), new Checkups(UnaryOperator.identity(), machine).at(watched, health.details()));
+                Optional.empty(), new Checkups(UnaryOperator.identity(), machine).at(watched, health.details()), Planner.NONE);
     }
 
     private static List<String> codes(Report report) {

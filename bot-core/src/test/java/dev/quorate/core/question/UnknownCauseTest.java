@@ -61,7 +61,7 @@ class UnknownCauseTest {
         var seen = Scene.of(3).state().with(new Examination(Map.of(Scene.address(2), new HostExam(lines)), Map.of()));
 
         assertThat(new MemberLog()
-                        .answer(Optional.of(new Target("10.0.1.2")), seen)
+                        .answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE)
                         .text())
                 .contains("permanently removed", "remote peer 59");
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The recovery from a learner. etcd panics when it is started alone from a learner's data, so the learner's database
+/// The recovery from a learner or a removed member. etcd does not start alone from the data of either, so its database
 /// is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped, for `add member`.
 record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
@@ -48,7 +48,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.no(
-                        at() + " is a learner, so only its database can be used, and I cannot read that.",
+                        role() + ", so only its database can be used, and I cannot read that.",
                         unit.running()
                                 ? "Run `" + unit.stopCommand() + "` on " + at() + ". Then ask again."
                                 : "Delete nothing, and ask " + BotCommand.diagnose(at()) + "."));
@@ -63,7 +63,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
                         .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
                         .map(voter -> refusals.no(
-                                at() + " is a learner, so only its database can be used. That lacks " + log.words()
+                                role() + ", so only its database can be used. That lacks " + log.words()
                                         + ". The voter " + voter.place().address() + " has them, and would keep them.",
                                 "Ask "
                                         + BotCommand.recover(voter.place().address())
@@ -125,7 +125,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
 
     private List<String> remarks(NewCluster anew, Genesis genesis) {
         var remarks = new ArrayList<>(loss());
-        remarks.add(at() + " is a learner, which etcd cannot start alone. I restore its database as a new cluster of"
+        remarks.add(role() + ", which etcd cannot start alone. I restore its database as a new cluster of"
                 + " one. Data of the v2 API is not restored.");
         remarks.add("Survivors, most data first: "
                 + cluster.survivors().stream().map(Survivor::line).collect(Collectors.joining("; ")) + ".");
@@ -181,5 +181,9 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
 
     private Address at() {
         return chosen.place().address();
+    }
+
+    private String role() {
+        return at() + (chosen.isLearner(cluster.seen()) ? " is a learner" : " has a removed member");
     }
 }

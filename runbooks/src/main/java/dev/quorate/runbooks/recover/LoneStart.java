@@ -40,7 +40,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
-        if (chosen.isLearner(cluster.seen())) {
+        if (chosen.isLearner(cluster.seen()) || chosen.wasRemoved(cluster.seen())) {
             return new LoneLearner(ask, cluster, refusals, chosen).plan(stopping());
         }
         return room()

@@ -163,7 +163,7 @@ public final class RecoverCluster implements Runbook {
         if (StaleMajority.by(ask, cluster).isPresent()) {
             return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
         }
-        var whole = survivors.stream().filter(one -> !one.crashes()).toList();
+        var whole = survivors.stream().filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen())).toList();
         if (!cluster.isMajority(whole) || cluster.isOutvoted(survivors)) {
             return alone(ask, cluster, refusals, chosen.get());
         }

@@ -9,6 +9,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.runbooks.steps.EtcdHost;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -51,6 +53,12 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
                         .isPresent()
                 || (seen.health() instanceof ClusterHealth.Clear health
                         && health.member(log.member()).filter(Member::learner).isPresent());
+    }
+
+    /// Whether a member list that is not behind its data lacks it. Its id never starts again.
+    boolean wasRemoved(ClusterState seen) {
+        return new StartSafety(seen, StartRequest.toRejoin(place.address(), seen)).defect().equals(Optional.of(StartSafety.Defect.REMOVED))
+                && !(seen.health() instanceof ClusterHealth.Clear);
     }
 
     String line() {

@@ -146,7 +146,16 @@ class NextStepTest {
             }
 
             assertThat(bot.record()).hasAtLeastOneElementOfType(RunEvent.Skipped.class).last().isInstanceOf(RunEvent.Closed.class);
-            assertThat(bot.answer("alice", "diagnose")).contains("A plan that did not finish has left 10.0.1.2 out of the cluster.");
+            assertThat(bot.answer("alice", "diagnose")).contains("A plan of mine has left 10.0.1.2 out of the cluster.");
+        }
+    }
+
+    @Test
+    void two_members_that_still_have_data_are_replaced_in_one_plan() throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            List.of(2, 4).forEach(bot.cluster::kill);
+
+            assertThat(follows(bot, "replace member 10.0.1.2,10.0.1.4")).startsWith("done: ");
         }
     }
 
