@@ -56,17 +56,18 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 step);
     }
 
-    /// Whoever skips an undo for a host that is out of reach, or for a missing quorum, is not asked again for each step
+    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked again for each step
     /// that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
     private static boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
         var plan = progress.request().plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
+ var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear && clear.quorum().failureTolerance() > 0;
         return progress.mark().isBack()
                 && progress.left().stream()
                         .map(plan::step)
                         .anyMatch(skipped -> (host.filter(at -> seen.facts(at).isEmpty()).isPresent() && skipped.effects().host().equals(host))
-                                || (!(seen.health() instanceof ClusterHealth.Clear) && step.risk() != Risk.DISASTER && skipped.risk() != Risk.DISASTER));
+                                || (!canSpareMember && step.risk() != Risk.DISASTER && skipped.risk() != Risk.DISASTER));
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)

@@ -38,7 +38,7 @@ class NextStepTest {
 
             var step = lastLine(bot.answer("alice", "diagnose"));
 
-            assertThat(step).isEqualTo("replace member 10.0.1.2,10.0.1.4");
+            assertThat(step).isEqualTo("replace members 10.0.1.2,10.0.1.4");
             assertThat(follows(bot, step)).startsWith("done: ").contains("5 voters, 5 healthy");
         }
     }
@@ -127,7 +127,7 @@ class NextStepTest {
             bot.cluster.powerOff(4);
 
             assertThat(bot.refusal("alice", "replace member 10.0.1.2" + WHY))
-                    .doesNotContain("replace member 10.0.1.2,10.0.1.4")
+                    .doesNotContain("10.0.1.2,10.0.1.4")
                     .contains("Is 10.0.1.4 coming back?", "`remove member 10.0.1.4`");
         }
     }
