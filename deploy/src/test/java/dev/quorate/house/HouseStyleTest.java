@@ -28,7 +28,8 @@ final class HouseStyleTest {
             Pattern.compile("(Utils?|Utility|Utilities|Helpers?|Managers?|Impls?)(?![a-z])");
 
     private static final Pattern SPELLED_COMMAND = Pattern.compile(
-            "`((replace|add|promote|remove|move|restart|start) member|(recover|restore) cluster from|mount disk on|fix owner on|fix peer url of) \"");
+            "`((replace|add|promote|remove|move|restart|start) member|(recover|restore) cluster from|mount disk on|fix"
+                    + " owner on|fix peer url of) \"");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of("util", "utils", "common", "helper", "helpers", "manager", "impl", "base");
@@ -60,7 +61,10 @@ final class HouseStyleTest {
         var spelled = new ArrayList<String>();
         for (var module : Tree.modules()) {
             for (var file : Tree.javaFiles(module.resolve("src/main"))) {
-                SPELLED_COMMAND.matcher(Files.readString(file)).results().forEach(found -> spelled.add(file.getFileName() + ": " + found.group()));
+                SPELLED_COMMAND
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(found -> spelled.add(file.getFileName() + ": " + found.group()));
             }
         }
 

@@ -45,7 +45,7 @@ record VitalsCall(
                         result(denial, deadline),
                         result(metrics, deadline).stream().toList())
                 .holding(new Contents(result(kubernetes, deadline), result(usage, deadline), history))
-.withGateway(result(gateway, deadline));
+                .withGateway(result(gateway, deadline));
     }
 
     /// Without the metrics, the search finds the end of the history by reading beyond it.

@@ -39,7 +39,8 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     }
 
     private Optional<String> where(Finding finding) {
-        var others = findings.stream().filter(other -> other.matters() && !other.subject().equals(finding.subject()));
+        var others = findings.stream()
+                .filter(other -> other.matters() && !other.subject().equals(finding.subject()));
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))
                 ? FindingText.alsoNeededOn(finding, findings).or(() -> Optional.of("Begin with " + host + "."))

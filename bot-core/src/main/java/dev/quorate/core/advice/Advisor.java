@@ -42,7 +42,8 @@ public final class Advisor {
                 .map(finding -> finding.withCures(working(finding.cures())))
                 .toList();
         var curable = IntStream.range(0, found.size())
-                .filter(at -> found.get(at).matters() && !checked.get(at).cures().isEmpty())
+                .filter(at ->
+                        found.get(at).matters() && !checked.get(at).cures().isEmpty())
                 .boxed()
                 .toList();
         var first = curable.stream()
@@ -52,8 +53,8 @@ public final class Advisor {
         return new Advice(checked, first.map(checked::get));
     }
 
-    /// What refuses one cure is often another finding, whose own cure is the better way. But nothing overtakes a finding
-    /// that puts data at stake, and a slow or unexplained member overtakes nothing.
+    /// What refuses one cure is often another finding, whose own cure is the better way. But nothing overtakes a
+    /// finding that puts data at stake, and a slow or unexplained member overtakes nothing.
     private boolean isDirect(Finding finding) {
         return Findings.comesFirst(finding)
                 || (refusalOf(finding.cures().getFirst()).isEmpty()
@@ -85,7 +86,8 @@ public final class Advisor {
                 case Cure.ByHand(var words, var lines) ->
                     kept.add(new Cure.ByHand(
                             new Instead(words).without(this::isRefused).text(), lines));
-                case Cure.Choice(var question, var yes, var no) -> kept.addAll(choice(question, working(yes), working(no)));
+                case Cure.Choice(var question, var yes, var no) ->
+                    kept.addAll(choice(question, working(yes), working(no)));
                 case Cure.Command command -> {
                     if (!isRefused(command.command()) || kept.stream().anyMatch(Cure.ByHand.class::isInstance)) {
                         kept.add(command);
@@ -106,7 +108,10 @@ public final class Advisor {
     /// nothing if the refusal only refers back to the diagnosis.
     private List<Cure> needs(Cure.Command refused, Set<String> followed) {
         var refusal = refusalOf(refused).orElseThrow();
-        var plans = new Instead(refusal.instead()).commands().stream().filter(command -> planned(command).isPresent()).toList();
+        var plans = new Instead(refusal.instead())
+                .commands().stream()
+                        .filter(command -> planned(command).isPresent())
+                        .toList();
         if (!plans.isEmpty() && plans.stream().allMatch(this::isRefused) && followed.add(refused.command())) {
             return needs(refused.replacedBy(refusal.why(), plans.getFirst()), followed);
         }
@@ -118,7 +123,9 @@ public final class Advisor {
                 .filter(command -> planned(command).isPresent())
                 .<List<Cure>>map(command -> List.of(refused.replacedBy(refusal.why(), command)))
                 .orElseGet(() -> instead.asksAgain()
-                        ? List.of(new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()), refused.afterwards())
+                        ? List.of(
+                                new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()),
+                                refused.afterwards())
                         : List.of(new Cure.ByHand(refusal.why() + " " + instead.text())));
     }
 
@@ -135,7 +142,8 @@ public final class Advisor {
     }
 
     private boolean isAccepted(Cure cure) {
-        return cure instanceof Cure.Command(_, var command) && planned(command).orElse(null) instanceof Plan;
+        return cure instanceof Cure.Command(_, var command)
+                && planned(command).orElse(null) instanceof Plan;
     }
 
     private Optional<Planned> planned(String command) {

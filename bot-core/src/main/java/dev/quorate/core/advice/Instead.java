@@ -35,16 +35,23 @@ record Instead(String text) {
 
     /// What stands in backticks and is not for later. Not all of it need be a command of the chat.
     List<String> commands() {
-        return SENTENCE_END.splitAsStream(text).flatMap(Instead::forNow).map(found -> found.group(1)).toList();
+        return SENTENCE_END
+                .splitAsStream(text)
+                .flatMap(Instead::forNow)
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private static Stream<MatchResult> forNow(String sentence) {
-        return COMMAND.matcher(sentence).results().filter(found -> !LATER.matcher(sentence).region(0, found.start()).find());
+        return COMMAND.matcher(sentence)
+                .results()
+                .filter(found ->
+                        !LATER.matcher(sentence).region(0, found.start()).find());
     }
 
     private static Optional<String> checked(String sentence, Predicate<String> isRefused) {
-        var first = forNow(sentence).filter(found -> isRefused.test(found.group(1)))
-                .findFirst();
+        var first =
+                forNow(sentence).filter(found -> isRefused.test(found.group(1))).findFirst();
         if (first.isEmpty()) {
             return Optional.of(sentence);
         }

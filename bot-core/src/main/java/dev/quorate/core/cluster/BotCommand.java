@@ -13,7 +13,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     public enum Verb {
         REPLACE_MEMBER("replace member", "with"),
         REPLACE_MEMBERS("replace members", "with"),
- ADD_MEMBER("add member", "at"),
+        ADD_MEMBER("add member", "at"),
         PROMOTE_MEMBER("promote member"),
         PROMOTE_PROXY("promote proxy"),
         REMOVE_MEMBER("remove member"),
@@ -72,7 +72,8 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     /// Without `newHosts`, each member stays on its own.
     public static BotCommand replace(List<Address> members, List<Address> newHosts) {
-        return new BotCommand(members.size() == 1 ? Verb.REPLACE_MEMBER : Verb.REPLACE_MEMBERS, list(members), list(newHosts));
+        return new BotCommand(
+                members.size() == 1 ? Verb.REPLACE_MEMBER : Verb.REPLACE_MEMBERS, list(members), list(newHosts));
     }
 
     public static BotCommand add(String name, Address host) {

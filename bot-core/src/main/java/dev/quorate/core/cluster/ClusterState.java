@@ -89,13 +89,15 @@ public record ClusterState(
                 .toList();
     }
 
-    /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no member list has the member of its log.
+    /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
+    /// member list has the member of its log.
     public boolean isRetired(Address host) {
         return looksRetired(host)
                 && facts(host)
                         .flatMap(HostView.Facts::data)
                         .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> lastMemberList().stream().anyMatch(member -> member.id().equals(log.member())))
+                        .filter(log -> lastMemberList().stream()
+                                .anyMatch(member -> member.id().equals(log.member())))
                         .isEmpty();
     }
 
@@ -134,7 +136,10 @@ public record ClusterState(
         var hosts = endpoints.stream().map(view -> view.endpoint().address()).toList();
         var voters = lastMemberList().stream()
                 .filter(Member::voter)
-                .map(member -> Stream.concat(hosts.stream(), addresses().stream()).filter(member::isAt).findFirst().orElseGet(member::address))
+                .map(member -> Stream.concat(hosts.stream(), addresses().stream())
+                        .filter(member::isAt)
+                        .findFirst()
+                        .orElseGet(member::address))
                 .toList();
         return voters.isEmpty() ? hosts : voters;
     }

@@ -96,15 +96,24 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     /// Whether etcd has bootstrapped the member again in an emptied directory.
     boolean hasBegunAnew(DataDirectory data) {
-        return (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data)) || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere())
-                || (data.database().isEmpty() && data.wal().flatMap(log -> seen.answeringAs(log.member())).filter(view -> view.status().revision() == 1).isPresent() && isWrittenElsewhere());
+        return (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data))
+                || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere())
+                || (data.database().isEmpty()
+                        && data.wal()
+                                .flatMap(log -> seen.answeringAs(log.member()))
+                                .filter(view -> view.status().revision() == 1)
+                                .isPresent()
+                        && isWrittenElsewhere());
     }
 
     /// A member that the list has as unstarted has acknowledged nothing.
     private boolean isNewlyRestored(DataDirectory data) {
         return data.database().filter(stored -> stored.revision() > 1).isPresent()
                 && seen.lastMemberList().stream()
-                        .anyMatch(member -> !member.started() && data.wal().filter(log -> log.member().equals(member.id())).isPresent());
+                        .anyMatch(member -> !member.started()
+                                && data.wal()
+                                        .filter(log -> log.member().equals(member.id()))
+                                        .isPresent());
     }
 
     private Optional<StartVerdict> overruled(Voter own, Voter furthest, List<Voter> voting) {

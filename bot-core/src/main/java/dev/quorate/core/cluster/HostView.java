@@ -67,8 +67,6 @@ public sealed interface HostView {
             toolVersions = Map.copyOf(toolVersions);
         }
 
-        
-
         /// Returns the version of the restore tool, which may differ from etcd's; empty if the tool reports none.
         public Optional<Version> restorerVersion() {
             return restorer().flatMap(tool -> Optional.ofNullable(toolVersions.get(tool)));

@@ -43,7 +43,8 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
-    /// Whether the snapshot holds the data that a restore has replaced. A plan names its snapshot and the data that it sets aside after the same moment.
+    /// Whether the snapshot holds the data that a restore has replaced. A plan names its snapshot and the data that it
+    /// sets aside after the same moment.
     public boolean wasReplaced(Snapshot one) {
         return seen.lineage().setAside().keySet().stream()
                 .filter(_ -> one.provenance().maker() == Provenance.Maker.PLAN)

@@ -17,9 +17,12 @@ record Membership(List<Member> members, Optional<Copy> source) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             return new Membership(clear.members(), Optional.empty());
         }
-        var hosts = seen.addresses().stream().filter(host -> !seen.looksRetired(host)).toList();
+        var hosts = seen.addresses().stream()
+                .filter(host -> !seen.looksRetired(host))
+                .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
-                .map(host -> new Membership(reported(host, seen).orElseGet(() -> stored(host, seen)), Copy.on(host, seen)))
+                .map(host ->
+                        new Membership(reported(host, seen).orElseGet(() -> stored(host, seen)), Copy.on(host, seen)))
                 .filter(known -> !known.members().isEmpty())
                 .findFirst()
                 .orElse(new Membership(List.of(), Optional.empty()));
@@ -29,28 +32,43 @@ record Membership(List<Member> members, Optional<Copy> source) {
     boolean lacks(MemberId member, Optional<Copy> data) {
         return !members.isEmpty()
                 && members.stream().noneMatch(listed -> listed.id().equals(member))
-                && source.filter(list -> data.filter(list::lacksCommittedOf).isPresent()).isEmpty();
+                && source.filter(list -> data.filter(list::lacksCommittedOf).isPresent())
+                        .isEmpty();
     }
 
     private static Optional<List<Member>> reported(Address host, ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.endpoint().address().equals(host))
-                .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var listed) ? listed : List.<Member>of())
+                .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var listed)
+                        ? listed
+                        : List.<Member>of())
                 .filter(listed -> !listed.isEmpty())
                 .findFirst();
     }
 
-    /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was removed.
+    /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was
+    /// removed.
     private static List<Member> stored(Address host, ClusterState seen) {
-        var entries = data(host, seen).flatMap(HostView.DataDirectory::database).map(DatabaseEnd::members).orElse(List.of());
-        var hasRun = data(host, seen).flatMap(HostView.DataDirectory::end).filter(end -> end.term() > 1).isPresent();
- return hasRun || entries.stream().anyMatch(entry -> holds(host, entry, seen)) ? placed(entries, seen) : List.of();
+        var entries = data(host, seen)
+                .flatMap(HostView.DataDirectory::database)
+                .map(DatabaseEnd::members)
+                .orElse(List.of());
+        var hasRun = data(host, seen)
+                .flatMap(HostView.DataDirectory::end)
+                .filter(end -> end.term() > 1)
+                .isPresent();
+        return hasRun || entries.stream().anyMatch(entry -> holds(host, entry, seen))
+                ? placed(entries, seen)
+                : List.of();
     }
 
-    /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or else
-    /// one with its peer URL. An entry that fits no host counts only while a host is out of sight that it may belong to.
+    /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or
+    /// else one with its peer URL. An entry that fits no host counts only while a host is out of sight that it may
+    /// belong to.
     private static List<Member> placed(List<StoredMembers.One> entries, ClusterState seen) {
-        var hosts = Stream.concat(seen.addresses().stream(), seen.endpoints().stream().map(view -> view.endpoint().address()))
+        var hosts = Stream.concat(
+                        seen.addresses().stream(),
+                        seen.endpoints().stream().map(view -> view.endpoint().address()))
                 .distinct()
                 .toList();
         var left = new ArrayList<>(entries);
@@ -85,7 +103,8 @@ record Membership(List<Member> members, Optional<Copy> source) {
         return Url.parse(entry.peerUrl())
                 .filter(url -> url.host().equalsIgnoreCase(host.value())
                         || seen.unit(host)
-                                .filter(unit -> UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").contains(url))
+                                .filter(unit -> UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS")
+                                        .contains(url))
                                 .isPresent())
                 .isPresent();
     }

@@ -42,12 +42,16 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     /// Returns nothing for a host without a log.
     public Optional<Defect> defect() {
-        return seen.facts(host()).flatMap(HostView.Facts::data).flatMap(data -> data.wal().flatMap(log -> {
-            if (new Electorate(seen, start, log.cluster()).hasBegunAnew(data)) {
-                return Optional.of(Defect.EMPTY);
-            }
-            return isRemoved(log) ? Optional.of(Defect.REMOVED) : copied(data).map(_ -> Defect.COPIED);
-        }));
+        return seen.facts(host())
+                .flatMap(HostView.Facts::data)
+                .flatMap(data -> data.wal().flatMap(log -> {
+                    if (new Electorate(seen, start, log.cluster()).hasBegunAnew(data)) {
+                        return Optional.of(Defect.EMPTY);
+                    }
+                    return isRemoved(log)
+                            ? Optional.of(Defect.REMOVED)
+                            : copied(data).map(_ -> Defect.COPIED);
+                }));
     }
 
     public StartVerdict verdict() {
@@ -97,7 +101,10 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return Optional.empty();
         }
         var isExpected = !seen.answered().isEmpty()
-&& seen.hosts().stream().map(HostView::address).allMatch(other -> seen.facts(other).isPresent() || start.givenUp().contains(other) || answers(other))
+                && seen.hosts().stream()
+                        .map(HostView::address)
+                        .allMatch(other ->
+                                seen.facts(other).isPresent() || start.givenUp().contains(other) || answers(other))
                 && seen.answered().stream().allMatch(this::expectsNewMember)
                 && seen.addresses().stream()
                         .filter(other -> !other.equals(host())
@@ -116,7 +123,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private boolean answers(Address host) {
-        return seen.answered().stream().anyMatch(view -> view.endpoint().address().equals(host));
+        return seen.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host));
     }
 
     private boolean expectsNewMember(EndpointView.Answered view) {

@@ -41,7 +41,7 @@ public record Prefaced(Question question, Function<ClusterState, String> firstLi
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
- var report = question.answer(member, seen, planner);
+        var report = question.answer(member, seen, planner);
         return new Report(
                 report.verdict(),
                 Stream.concat(Stream.of(Report.Row.text(firstLine.apply(seen))), report.rows().stream())
@@ -53,7 +53,8 @@ public record Prefaced(Question question, Function<ClusterState, String> firstLi
     }
 
     @Override
-    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
- return question.followUp(member, first, second, planner);
+    public Optional<Report> followUp(
+            Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
+        return question.followUp(member, first, second, planner);
     }
 }

@@ -33,7 +33,8 @@ record DataCures(ExaminedHost host) {
 
     private Finding withQuorum(Finding finding, ClusterHealth.Clear clear) {
         var copies = new Copies(host.seen(), clear);
-        var isDoubtful = (copies.lost().isPresent() && !(copies.standing(host.address()) instanceof Copies.Covered)) || !copies.unique().isEmpty()
+        var isDoubtful = (copies.lost().isPresent() && !(copies.standing(host.address()) instanceof Copies.Covered))
+                || !copies.unique().isEmpty()
                 || copies.standing(host.address()) instanceof Copies.Unsure
                 || BesideDisk.in(host.seen(), clear).isMajority()
                 || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
@@ -51,7 +52,12 @@ record DataCures(ExaminedHost host) {
     /// Whether a recovery or a restore is needed depends on all members, so [LostQuorum] says that.
     private Finding withoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
-            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there" + host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)").orElse("") + ", because members without data could found a new, empty cluster.");
+            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there"
+                    + host.unit()
+                            .filter(unit -> !unit.stopped())
+                            .map(unit -> " (`" + unit.stopCommand() + "`)")
+                            .orElse("")
+                    + ", because members without data could found a new, empty cluster.");
         }
         var snapshot = host.seen().snapshot();
         return finding.meaning("I know no other member that has the data, and a restart does not help."

@@ -41,7 +41,8 @@ public final class Detectors {
     }
 
     private static List<Detector> ofTheCluster() {
-        return List.of(new DeletedKeys(), new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot(), new GatewayOff());
+        return List.of(
+                new DeletedKeys(), new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot(), new GatewayOff());
     }
 
     private static List<Detector> ofHosts() {

@@ -66,7 +66,9 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
     /// Whether etcd should run here. If no member list is known, the configuration counts.
     boolean isMember() {
         var members = seen.lastMemberList();
-        return members.isEmpty() ? endpoints().findAny().isPresent() : members.stream().anyMatch(member -> member.isAt(address()));
+        return members.isEmpty()
+                ? endpoints().findAny().isPresent()
+                : members.stream().anyMatch(member -> member.isAt(address()));
     }
 
     /// Whether its etcd takes part in a quorum.

@@ -16,7 +16,8 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no members.
+/// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no
+/// members.
 
 final class FewMembers implements Detector {
     static final Code FEW = new Code(
@@ -43,12 +44,15 @@ final class FewMembers implements Detector {
                 .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
                 .toList();
         if (2 * voters.size() < seen.endpoints().size()) {
-            return List.of(FEW.inCluster("Most members are gone: my configuration has " + seen.endpoints().size() + " endpoints, and "
+            return List.of(FEW.inCluster("Most members are gone: my configuration has "
+                            + seen.endpoints().size() + " endpoints, and "
                             + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left.")
-                    .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or ")) + " stops the cluster.")
+                    .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
+                            + " stops the cluster.")
                     .curedBy(cures(outside, clear, seen)));
         }
-        var leftOut = outside.stream().filter(seen.lineage().heldDown()::contains).toList();
+        var leftOut =
+                outside.stream().filter(seen.lineage().heldDown()::contains).toList();
         return leftOut.isEmpty()
                 ? List.of()
                 : List.of(FEW.inCluster("A plan of mine has left " + LostQuorum.names(leftOut) + " out of the cluster.")
@@ -65,7 +69,9 @@ final class FewMembers implements Detector {
         var otherwise = Spares.in(seen).stream()
                 .findFirst()
                 .map(spare -> adding("Add another host.", spare, seen))
-                .orElse(new Cure.ByHand("Prepare other hosts and add them, or take those that have left out of `endpoints` in my configuration."));
+                .orElse(new Cure.ByHand(
+                        "Prepare other hosts and add them, or take those that have left out of `endpoints` in"
+                                + " my configuration."));
         return List.of(outside.stream()
                 .filter(host -> seen.unit(host).isPresent())
                 .findFirst()

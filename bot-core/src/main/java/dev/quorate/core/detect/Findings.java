@@ -45,7 +45,8 @@ public final class Findings {
         found.removeIf(finding -> Backlog.isPartOfPause(finding, all) || new LostQuorum(seen, all).explains(finding));
         var quorum = new LostQuorum(seen, List.copyOf(found)).finding().filter(_ -> !isPaused(seen, all));
         quorum.ifPresent(found::add);
-        var weighed = seen.exam().underWay().map(run -> beside(run, found, seen)).orElseGet(() -> together(found));
+        var weighed =
+                seen.exam().underWay().map(run -> beside(run, found, seen)).orElseGet(() -> together(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
@@ -105,7 +106,9 @@ public final class Findings {
                 .toList();
         return causes.stream()
                 .map(finding -> finding.withCures(
-                        finding.code().equals(OwnRun.HALTED) ? new StandingRun(run, causes, seen).cures() : byHand(finding.cures())))
+                        finding.code().equals(OwnRun.HALTED)
+                                ? new StandingRun(run, causes, seen).cures()
+                                : byHand(finding.cures())))
                 .toList();
     }
 
@@ -119,7 +122,11 @@ public final class Findings {
 
     /// etcd adds no member while a voter is down, so members that have lost their data are replaced in one plan.
     private static List<Finding> together(List<Finding> found) {
-        var hosts = found.stream().flatMap(finding -> toReplace(finding).stream()).distinct().sorted().toList();
+        var hosts = found.stream()
+                .flatMap(finding -> toReplace(finding).stream())
+                .distinct()
+                .sorted()
+                .toList();
         if (hosts.size() < 2) {
             return found;
         }
@@ -159,8 +166,8 @@ public final class Findings {
     /// The bot's own trouble comes first, since it makes all else doubtful. Next comes what puts data at stake.
     private static int rank(Finding finding) {
         if (!finding.matters()) {
- return 6;
-}
+            return 6;
+        }
         if (finding.layer() == Layer.BOT) {
             return 0;
         }
@@ -169,8 +176,8 @@ public final class Findings {
             return 1;
         }
         if (finding.code().equals(LostQuorum.WAITING)) {
- return finding.cures().isEmpty() ? 5 : 3;
-}
+            return finding.cures().isEmpty() ? 5 : 3;
+        }
         // A host may never come back, so what a plan can cure does not wait for it.
         return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE) ? 4 : 2;
     }

@@ -51,7 +51,10 @@ final class ForeignData implements HostCause {
     /// The last member list tells, and so does etcd's own complaint.
     private static Optional<Finding> withoutQuorum(ExaminedHost host) {
         var isRemoved = host.defect().equals(Optional.of(StartSafety.Defect.REMOVED))
-                || host.lastStart().find(REMOVED).filter(line -> DamagedData.isAboutPresentFiles(line, host)).isPresent();
+                || host.lastStart()
+                        .find(REMOVED)
+                        .filter(line -> DamagedData.isAboutPresentFiles(line, host))
+                        .isPresent();
         return host.data()
                 .flatMap(DataDirectory::wal)
                 .filter(_ -> isRemoved && host.isMember())

@@ -23,7 +23,8 @@ final class GoneHost {
 
     static List<Cure> bringingBack(List<Address> hosts) {
         return List.of(new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
-                + ", as in the console of the hypervisor or cloud. If a host has a new address, put that into `endpoints` in my configuration."));
+                + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
+                + " that into `endpoints` in my configuration."));
     }
 
     /// There is no choice without a quorum, where [LostQuorum] asks, or if the member lives or its data was seen at
@@ -34,18 +35,21 @@ final class GoneHost {
                 ? clear.members().stream()
                         .filter(member -> member.address().equals(host) && isGone(member, clear, seen))
                         .findFirst()
-                        .map(_ -> List.<Cure>of(new Cure.Choice(question(List.of(host)), back, without(host, clear, seen))))
+                        .map(_ -> List.<Cure>of(
+                                new Cure.Choice(question(List.of(host)), back, without(host, clear, seen))))
                         .orElse(back)
                 : back;
     }
 
     /// etcd adds no member while another voter is down.
     private static List<Cure> without(Address host, ClusterHealth.Clear clear, ClusterState seen) {
-        var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size() && clear.learners().isEmpty();
+        var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size()
+                && clear.learners().isEmpty();
         var replacement = Spares.in(seen).stream()
                 .filter(_ -> isOnlyOne)
                 .limit(1)
-                .<Cure>map(spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)));
+                .<Cure>map(
+                        spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)));
         var removal = new Cure.Command("To go on with one member less, remove it.", BotCommand.remove(host));
         return Stream.concat(replacement, Stream.of(removal)).toList();
     }
@@ -60,6 +64,7 @@ final class GoneHost {
     static boolean isAway(Address host, ClusterState seen) {
         return seen.host(host).orElse(null) instanceof HostView.Unreached gone
                 && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
-                && seen.answered().stream().noneMatch(view -> view.endpoint().address().equals(host));
+                && seen.answered().stream()
+                        .noneMatch(view -> view.endpoint().address().equals(host));
     }
 }

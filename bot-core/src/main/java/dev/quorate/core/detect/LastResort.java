@@ -29,7 +29,9 @@ public record LastResort(ClusterState seen) {
 
     /// Whether the host answers, has a member's endpoint, and has nothing any more that could start etcd.
     private boolean isDismantled(Address host) {
-        return seen.facts(host).filter(facts -> facts.owner() instanceof HostView.Nobody).isPresent()
+        return seen.facts(host)
+                        .filter(facts -> facts.owner() instanceof HostView.Nobody)
+                        .isPresent()
                 && seen.voterHosts().contains(host);
     }
 
@@ -61,8 +63,10 @@ public record LastResort(ClusterState seen) {
     /// Returns the snapshot to restore: the furthest one, if it has more than every host.
     Optional<Snapshot> snapshot(Optional<Address> survivor) {
         return survivor.isEmpty()
-                ? newestSnapshot() : survivor.flatMap(host -> Copy.on(host, seen))
-                        .flatMap(copy -> new KeptCopies(seen).snapshotsAheadOf(copy).stream().findFirst());
+                ? newestSnapshot()
+                : survivor.flatMap(host -> Copy.on(host, seen))
+                        .flatMap(copy -> new KeptCopies(seen)
+                                .snapshotsAheadOf(copy).stream().findFirst());
     }
 
     /// Leaves out damaged snapshots, and the data that people have given up by a restore.
@@ -77,7 +81,9 @@ public record LastResort(ClusterState seen) {
     }
 
     public BotCommand restore(Snapshot snapshot) {
-        return (seen.snapshot().equals(Optional.of(snapshot)) ? BotCommand.RESTORE_LATEST : BotCommand.restore(snapshot))
+        return (seen.snapshot().equals(Optional.of(snapshot))
+                        ? BotCommand.RESTORE_LATEST
+                        : BotCommand.restore(snapshot))
                 .losing(silent());
     }
 }

@@ -69,26 +69,37 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var members = seen.voterHosts().stream().distinct().sorted().toList();
         var majority = members.size() / 2 + 1;
         var withoutData = members.stream().filter(this::lacksData).toList();
-        var away = members.stream().filter(new LastResort(seen).away()::contains).toList();
+        var away =
+                members.stream().filter(new LastResort(seen).away()::contains).toList();
         var others = members.stream()
                 .filter(host -> !withoutData.contains(host) && !away.contains(host))
                 .toList();
         if (members.size() - withoutData.size() < majority) {
             return Optional.of(lost(withoutData, away));
         }
-        return Optional.of(others.size() < majority && seen.hosts().stream().anyMatch(host -> host.seen().isPresent()) ? away(away) : waiting(away));
+        return Optional.of(
+                others.size() < majority
+                                && seen.hosts().stream()
+                                        .anyMatch(host -> host.seen().isPresent())
+                        ? away(away)
+                        : waiting(away));
     }
 
-    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And who has no vote is not why the quorum is missing.
+    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And
+    /// who has no vote is not why the quorum is missing.
     boolean explains(Finding finding) {
         if (!finding.code().equals(Unexplained.DOWN) || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return false;
         }
         var voters = seen.voterHosts();
         var waiting = voters.stream()
-                .filter(host -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent() && Copy.on(host, seen).isPresent() && !lacksData(host))
+                .filter(host ->
+                        seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                                && Copy.on(host, seen).isPresent()
+                                && !lacksData(host))
                 .toList();
-        return voters.stream().noneMatch(finding::isOn) || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
+        return voters.stream().noneMatch(finding::isOn)
+                || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
     }
 
     private boolean lacksData(Address host) {
@@ -103,7 +114,11 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
             var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
             return isStartBarred()
                     ? rebuilt(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
-                    : away.isEmpty() || seen.hosts().stream().allMatch(host -> host.seen().isEmpty()) ? returns : rebuilt(returns, away);
+                    : away.isEmpty()
+                                    || seen.hosts().stream()
+                                            .allMatch(host -> host.seen().isEmpty())
+                            ? returns
+                            : rebuilt(returns, away);
         }
         return finding.meaning(EFFECT
                         + " The members run, and I do not know why they elect no leader. The usual causes are"
@@ -118,8 +133,11 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
     private boolean isStartBarred() {
-        var stopped = found.stream().filter(one -> one.matters() && one.layer() == Layer.PROCESS).toList();
-        return !stopped.isEmpty() && stopped.stream().allMatch(one -> one.cures().isEmpty());
+        var stopped = found.stream()
+                .filter(one -> one.matters() && one.layer() == Layer.PROCESS)
+                .toList();
+        return !stopped.isEmpty()
+                && stopped.stream().allMatch(one -> one.cures().isEmpty());
     }
 
     private Finding away(List<Address> away) {
@@ -127,7 +145,8 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var finding = isSilent
                 ? HOSTS_AWAY
                         .inCluster("There is no quorum, because I reach neither etcd nor SSH on " + names(away) + ".")
-                        .meaning(EFFECT + " Either the hosts are down, or the network is split and they still serve clients."
+                        .meaning(EFFECT
+                                + " Either the hosts are down, or the network is split and they still serve clients."
                                 + " Their console tells which.")
                 : HOSTS_AWAY
                         .inCluster("There is no quorum without " + names(away) + ", where etcd does not run.")
@@ -137,7 +156,8 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     private Finding lost(List<Address> withoutData, List<Address> away) {
         return rebuilt(
-                LOST.inCluster("The quorum cannot return by itself: the data on " + names(withoutData) + " is gone or damaged.")
+                LOST.inCluster("The quorum cannot return by itself: the data on " + names(withoutData)
+                                + " is gone or damaged.")
                         .shownBy(copies())
                         .meaning(EFFECT),
                 away);
@@ -156,27 +176,36 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var silent = away.stream().filter(host -> GoneHost.isAway(host, seen)).toList();
         return silent.isEmpty()
                 ? found.stream()
-                        .filter(one -> one.isOn(away.getFirst()) && one.layer() == Layer.HOST && !one.cures().isEmpty())
+                        .filter(one -> one.isOn(away.getFirst())
+                                && one.layer() == Layer.HOST
+                                && !one.cures().isEmpty())
                         .findFirst()
                         .map(Finding::cures)
-                        .orElse(List.of(new Cure.ByHand("Put etcd's unit or manifest back on " + names(away) + ". That loses nothing.")))
+                        .orElse(List.of(new Cure.ByHand(
+                                "Put etcd's unit or manifest back on " + names(away) + ". That loses nothing.")))
                 : GoneHost.bringingBack(silent);
     }
 
     private List<Cure> rebuilding() {
         var resort = new LastResort(seen);
-        var survivor = resort.survivor().filter(host -> found.stream().noneMatch(one -> one.isOn(host) && DamagedData.barsRecovery(one)));
+        var survivor = resort.survivor()
+                .filter(host -> found.stream().noneMatch(one -> one.isOn(host) && DamagedData.barsRecovery(one)));
         var snapshot = resort.snapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty()) {
             return List.of(new Cure.Command(
-                    "Rebuild the cluster from " + survivor.get() + ", which has the newest data that I could read. Writes that never reached it will be lost.",
+                    "Rebuild the cluster from " + survivor.get()
+                            + ", which has the newest data that I could read. Writes that never reached it will be"
+                            + " lost.",
                     resort.recovery(survivor.get())));
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
-                        "Restore the snapshot of " + Utc.day(one.at()) + ". Writes since then will be lost, and what is on the hosts is set aside.",
+                        "Restore the snapshot of " + Utc.day(one.at())
+                                + ". Writes since then will be lost, and what is on the hosts is set aside.",
                         resort.restore(one)))
                 .orElseGet(() -> new Cure.ByHand(
-                        "I have no snapshot of this cluster. Delete nothing. If a data-dir was changed, the data may lie at the old place, which this finds on each host. Otherwise restore a backup of your own with `etcdutl snapshot restore`.",
+                        "I have no snapshot of this cluster. Delete nothing. If a data-dir was changed, the data may"
+                                + " lie at the old place, which this finds on each host. Otherwise restore a backup of"
+                                + " your own with `etcdutl snapshot restore`.",
                         "find / -path '*/member/snap/db' -not -path '/proc/*'"));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())

@@ -104,20 +104,26 @@ final class MissingData implements Detector {
                                         "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
                         others.setAside().stream())
                 .toList();
-        var where = kept.isEmpty() ? "I know of no snapshot that has more." : "To find the missing data, look at " + String.join(", ", kept) + ".";
+        var where = kept.isEmpty()
+                ? "I know of no snapshot that has more."
+                : "To find the missing data, look at " + String.join(", ", kept) + ".";
         return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(bringingDataBack(copies));
     }
 
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private static List<Cure> bringingDataBack(Copies copies) {
         var seen = copies.seen();
-        var restore = new KeptCopies(seen).snapshotsAheadOf(Copy.of(copies.cluster(), seen)).stream()
-                .limit(1)
-                .<Cure>map(snapshot -> new Cure.Command(
-                        "Unless somebody went back on purpose, restore that snapshot. What clients wrote since the loss is set aside.",
-                        new LastResort(seen).restore(snapshot)))
+        var restore = new KeptCopies(seen)
+                .snapshotsAheadOf(Copy.of(copies.cluster(), seen)).stream()
+                        .limit(1)
+                        .<Cure>map(snapshot -> new Cure.Command(
+                                "Unless somebody went back on purpose, restore that snapshot. What clients wrote since"
+                                        + " the loss is set aside.",
+                                new LastResort(seen).restore(snapshot)))
+                        .toList();
+        var away = seen.voterHosts().stream()
+                .filter(host -> GoneHost.isAway(host, seen))
                 .toList();
-        var away = seen.voterHosts().stream().filter(host -> GoneHost.isAway(host, seen)).toList();
         return away.isEmpty() || restore.isEmpty()
                 ? restore
                 : List.of(new Cure.Choice(GoneHost.question(away), GoneHost.bringingBack(away), restore));

@@ -60,7 +60,8 @@ final class NeverStarted implements Detector {
         return listed.stream()
                 .filter(member -> member.voter()
                         && !member.started()
-                        && seen.answeringAs(member.id()).isEmpty() && !hasItsLog(member, seen));
+                        && seen.answeringAs(member.id()).isEmpty()
+                        && !hasItsLog(member, seen));
     }
 
     private static Finding withQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {
@@ -154,7 +155,8 @@ final class NeverStarted implements Detector {
     private static boolean hasItsLog(Member member, ClusterState seen) {
         return seen.facts(member.address())
                 .flatMap(HostView.Facts::data)
-                .filter(data -> data.database().filter(stored -> stored.revision() > 1).isPresent())
+                .filter(data ->
+                        data.database().filter(stored -> stored.revision() > 1).isPresent())
                 .flatMap(HostView.DataDirectory::wal)
                 .filter(log -> log.member().equals(member.id()))
                 .isPresent();

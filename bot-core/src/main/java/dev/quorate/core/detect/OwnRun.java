@@ -87,6 +87,4 @@ final class OwnRun implements Detector {
                         hosts.isEmpty() ? "it has changed no host" : "it has changed " + String.join(", ", hosts)))
                 .meaning(("No other plan can run until it ends. " + run.abort()).strip());
     }
-
-    
 }

@@ -101,7 +101,11 @@ final class Quota implements Detector {
         var history = uncompacted(fullest, pressing);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
         var lasting = history.map(Finding::cures).orElseGet(() -> List.of(larger(fullest)));
-        return Stream.concat(size.map(found -> pressing && fullest.filled() <= LOWERED ? found.curedBy(lasting) : found).stream(), history.stream())
+        return Stream.concat(
+                        size
+                                .map(found -> pressing && fullest.filled() <= LOWERED ? found.curedBy(lasting) : found)
+                                .stream(),
+                        history.stream())
                 .toList();
     }
 
@@ -140,24 +144,30 @@ final class Quota implements Detector {
                 .curedBy(fullest.filled() > LOWERED ? raising(fullest) : List.of(FREE_SPACE));
     }
 
-    /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so a
-    /// person has to accept the outage.
+    /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so
+    /// a person has to accept the outage.
     private static List<Cure> raising(Database fullest) {
         var member = fullest.member();
         var at = member.host();
         var cures = new ArrayList<Cure>();
         if (member.unit().filter(unit -> unit.quota() > fullest.bytes()).isEmpty()) {
             cures.add(new Cure.ByHand("The quota of " + at + " was lowered below the size of its database. On " + at
-                    + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": " + member.setting("quota-backend-bytes") + "."));
+                    + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": "
+                    + member.setting("quota-backend-bytes") + "."));
         }
-        var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear && clear.quorum().failureTolerance() < 1;
+        var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().failureTolerance() < 1;
         member.unit()
                 .filter(_ -> cannotBeSpared)
                 .ifPresentOrElse(
                         unit -> cures.addAll(List.of(
-                                new Cure.ByHand("No member can be spared, so reads fail too until " + at + " is back. Stop etcd on " + at + ".", unit.stopCommand()),
+                                new Cure.ByHand(
+                                        "No member can be spared, so reads fail too until " + at
+                                                + " is back. Stop etcd on " + at + ".",
+                                        unit.stopCommand()),
                                 new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)))),
-                        () -> cures.add(new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at))));
+                        () -> cures.add(new Cure.Command(
+                                "Restart the member, so that it reads the larger quota.", BotCommand.restart(at))));
         return cures;
     }
 

@@ -28,7 +28,8 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
                 .findFirst()
                 .map(this::beforeAnotherPlan)
                 .or(() -> withHostsAway(causes))
-                .or(() -> causes.stream().flatMap(cause -> byHand(cause).stream()).findFirst())
+                .or(() ->
+                        causes.stream().flatMap(cause -> byHand(cause).stream()).findFirst())
                 .or(this::withOtherSettings)
                 .orElseGet(this::withoutCause);
     }
@@ -53,10 +54,13 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
                 .filter(host -> GoneHost.isAway(host, seen))
                 .filter(host -> run.hosts().contains(host) || causes.stream().anyMatch(cause -> cause.isOn(host)))
                 .toList();
-        return away.isEmpty() || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))
+        return away.isEmpty()
+                        || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))
                 ? Optional.empty()
                 : Optional.of(List.of(new Cure.Choice(
-                        GoneHost.question(away), goingOn(GoneHost.bringingBack(away)), List.of(abort("End the plan.")))));
+                        GoneHost.question(away),
+                        goingOn(GoneHost.bringingBack(away)),
+                        List.of(abort("End the plan.")))));
     }
 
     private Optional<List<Cure>> byHand(Finding cause) {
@@ -69,7 +73,9 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
     private Optional<List<Cure>> withOtherSettings() {
         return run.hosts().stream()
                 .sorted()
-                .filter(host -> seen.unit(host).filter(unit -> unit.stopped() && !unit.forcesNewCluster()).isPresent())
+                .filter(host -> seen.unit(host)
+                        .filter(unit -> unit.stopped() && !unit.forcesNewCluster())
+                        .isPresent())
                 .flatMap(host -> StartGate.apartFromData(StartRequest.toRejoin(host, seen), seen)
                                 instanceof StartVerdict.Unsafe(_, var why, var instead)
                         ? Stream.of(goingOn(List.of(new Cure.ByHand(why + " " + instead))))
@@ -78,7 +84,8 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
     }
 
     private List<Cure> goingOn(List<Cure> byHand) {
-        return Stream.concat(byHand.stream(), Stream.of(goOn("Then let the plan go on."))).toList();
+        return Stream.concat(byHand.stream(), Stream.of(goOn("Then let the plan go on.")))
+                .toList();
     }
 
     private List<Cure> withoutCause() {

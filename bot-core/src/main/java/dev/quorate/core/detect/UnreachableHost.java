@@ -81,7 +81,6 @@ final class UnreachableHost implements Detector {
                                 ? "The host may be down, or only cut off from me."
                                 : "The other members cannot reach it either.")
                         + " Its data is probably still there, and it catches up by itself when it is back.")
-                
                 .curedBy(GoneHost.cures(at, seen));
     }
 
@@ -96,6 +95,7 @@ final class UnreachableHost implements Detector {
     }
 
     private static boolean hasNoRoute(Address host, ClusterState seen) {
-        return seen.host(host).orElse(null) instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.UNREACHABLE;
+        return seen.host(host).orElse(null) instanceof HostView.Unreached gone
+                && gone.obstacle() == HostView.Obstacle.UNREACHABLE;
     }
 }

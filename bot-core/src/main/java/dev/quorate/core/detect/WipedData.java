@@ -80,8 +80,7 @@ final class WipedData implements HostCause {
                                 + aside(data)
                                         .map(name -> " Somebody has set " + name + " aside there.")
                                         .orElse("")))
-                        .shownBy(host.lastStart().clues(REFUSED))
-                        );
+                        .shownBy(host.lastStart().clues(REFUSED)));
     }
 
     /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
@@ -93,8 +92,6 @@ final class WipedData implements HostCause {
                 || (host.unit().filter(UnitFacts::running).isPresent()
                         && host.lastStart().lines().isEmpty());
     }
-
-    
 
     private static Optional<Finding> forgotten(ExaminedHost host) {
         return host.lastStart()
@@ -115,12 +112,19 @@ final class WipedData implements HostCause {
     /// such case, however it got there.
     private static Optional<Finding> unfit(ExaminedHost host) {
         var at = host.address();
-        var data = Copy.on(at, host.seen()).map(copy -> host.read("Its data has " + copy.words() + ".")).stream().toList();
+        var data = Copy.on(at, host.seen()).map(copy -> host.read("Its data has " + copy.words() + ".")).stream()
+                .toList();
         return host.defect()
                 .filter(_ -> host.standing().filter(Copies::isUnique).isEmpty())
                 .flatMap(defect -> switch (defect) {
-                    case EMPTY -> Optional.of(WIPED.on(at, "The data of " + at + " is gone: etcd began anew there with an empty log."));
-                    case COPIED -> Optional.of(OLDER.on(at, "The data of " + at + " is a copy, and may lack writes that the member has acknowledged."));
+                    case EMPTY ->
+                        Optional.of(WIPED.on(
+                                at, "The data of " + at + " is gone: etcd began anew there with an empty log."));
+                    case COPIED ->
+                        Optional.of(OLDER.on(
+                                at,
+                                "The data of " + at
+                                        + " is a copy, and may lack writes that the member has acknowledged."));
                     case REMOVED -> Optional.empty();
                 })
                 .map(finding -> finding.shownBy(data).shownBy(host.lastStart().clues(ForeignData.REMOVED)));

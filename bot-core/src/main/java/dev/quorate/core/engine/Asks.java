@@ -125,7 +125,7 @@ final class Asks {
     }
 
     private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
-        
+
         var seen = OpenRuns.in(look, ledger);
         var advisor = new Advisor(planning.of(queue.cluster().inventory()), seen);
         var advice = advisor.advice();
@@ -133,12 +133,10 @@ final class Asks {
                 .filter(Finding::matters)
                 .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
                 .toList();
-        notifier.tell(incoming.place(), new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
+        notifier.tell(
+                incoming.place(),
+                new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
     }
-
-    
-
-    
 
     /// `seen` is the look with all that was read for the runbook.
     private record Attempt(Planned planned, ClusterState seen) {}
@@ -152,9 +150,10 @@ final class Asks {
             var taken = doubles.taken(queue, seen.fingerprint());
             if (taken.isPresent()) {
                 return new Attempt(taken.get(), seen);
-}
-}
-        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages()).in(seen, queue.cluster().inventory());
+            }
+        }
+        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
+                .in(seen, queue.cluster().inventory());
         var objection = Planning.objection(runbook, queue.cluster().inventory(), remembered);
         if (objection.isPresent()) {
             return new Attempt(objection.get(), remembered);
@@ -178,10 +177,12 @@ final class Asks {
                         .decide(new ProvenRestore(seen)
                                 .on(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan)))
                 : planned;
-        return new Attempt(tried instanceof Plan plan && !wanted.preview() ? new SnapshotSpace(parts.store().disk()).checked(plan, seen) : tried, hashed);
+        return new Attempt(
+                tried instanceof Plan plan && !wanted.preview()
+                        ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
+                        : tried,
+                hashed);
     }
-
-    
 
     private void preview(Incoming incoming, Plan plan) {
         var proposed = new Entry(

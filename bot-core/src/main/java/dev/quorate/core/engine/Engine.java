@@ -110,7 +110,13 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 rooms.queues().stream().map(RunQueue::cluster).toList(),
                 watching,
                 new Surroundings(
-                        remembering, name -> OpenRuns.of(name, ledger), planning::of, notifier::tell, notebook, people, clock),
+                        remembering,
+                        name -> OpenRuns.of(name, ledger),
+                        planning::of,
+                        notifier::tell,
+                        notebook,
+                        people,
+                        clock),
                 quiets);
         var checkups =
                 new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);

@@ -102,8 +102,6 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
                 : new Tried(health, tried(cluster, supposed(new Supposing(seen, health))));
     }
 
-    
-
     private static List<Supposed> supposed(Supposing supposing) {
         var health = supposing.health();
         var down = health.voters().stream().filter(one -> !health.healthy(one)).toList();

@@ -31,7 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
-/// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip an undo.
+/// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
+/// an undo.
 record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     private static final int MOST_FINDINGS = 2;
 
@@ -56,18 +57,23 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 step);
     }
 
-    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked again for each step
-    /// that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
+    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked
+    /// again for each step that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
     private static boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
         var plan = progress.request().plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
- var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear && clear.quorum().failureTolerance() > 0;
+        var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().failureTolerance() > 0;
         return progress.mark().isBack()
                 && progress.left().stream()
                         .map(plan::step)
-                        .anyMatch(skipped -> (host.filter(at -> seen.facts(at).isEmpty()).isPresent() && skipped.effects().host().equals(host))
-                                || (!canSpareMember && step.risk() != Risk.DISASTER && skipped.risk() != Risk.DISASTER));
+                        .anyMatch(skipped ->
+                                (host.filter(at -> seen.facts(at).isEmpty()).isPresent()
+                                                && skipped.effects().host().equals(host))
+                                        || (!canSpareMember
+                                                && step.risk() != Risk.DISASTER
+                                                && skipped.risk() != Risk.DISASTER));
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
@@ -120,7 +126,8 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 : close(why + " Nothing was changed. Ask again for a new plan.");
     }
 
-    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left out if it is the order that every halt ends with.
+    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left
+    /// out if it is the order that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var examined = OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress, retryCanWork, ledger);
         var advice = new Advisor(Planner.NONE, examined).advice();
@@ -130,13 +137,14 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                         && finding.layer() != Layer.UNKNOWN
                         && finding.layer() != Layer.CLUSTER)
                 .limit(MOST_FINDINGS)
-.map(finding -> finding.withCures(List.of()))
-.toList();
+                .map(finding -> finding.withCures(List.of()))
+                .toList();
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
         var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
-                && (!retryCanWork || advice.commands().stream().limit(1).allMatch(command -> command.startsWith("retry")));
+                && (!retryCanWork
+                        || advice.commands().stream().limit(1).allMatch(command -> command.startsWith("retry")));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 
@@ -166,7 +174,9 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         var text = Sentences.lines(
                 why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 abort.isEmpty() ? "`abort` ends the run." : abort);
-        ledger.append(run, new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
+        ledger.append(
+                run,
+                new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
         return false;
     }
 

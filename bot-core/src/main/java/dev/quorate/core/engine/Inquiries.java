@@ -64,8 +64,13 @@ final class Inquiries {
         var planner = planning.of(cluster.inventory());
         if (question instanceof RecoverySource source) {
             var advice = new Advisor(planner, seen).advice();
-            var findings = advice.findings().stream().filter(Finding::matters).map(Finding::withoutLogs).toList();
-            notifier.tell(incoming.place(), new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
+            var findings = advice.findings().stream()
+                    .filter(Finding::matters)
+                    .map(Finding::withoutLogs)
+                    .toList();
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
             return;
         }
         tell(incoming, question, question.answer(inquiry.member(), seen, planner), seen);

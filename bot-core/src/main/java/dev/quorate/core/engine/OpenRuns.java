@@ -21,7 +21,9 @@ final class OpenRuns {
     }
 
     static List<OpenRun> of(ClusterName cluster, Ledger ledger) {
-        return ledger.open(cluster).stream().map(run -> of(run, state(run, ledger))).toList();
+        return ledger.open(cluster).stream()
+                .map(run -> of(run, state(run, ledger)))
+                .toList();
     }
 
     /// For a run that is about to halt.
@@ -61,7 +63,8 @@ final class OpenRuns {
         }
         var wasRetried = ledger.journal().entries(run.run()).reversed().stream()
                 .map(Entry::event)
-                .takeWhile(event -> !(event instanceof RunEvent.Verified verified) || verified.mark().isBack())
+                .takeWhile(event -> !(event instanceof RunEvent.Verified verified)
+                        || verified.mark().isBack())
                 .anyMatch(RunEvent.RetryAsked.class::isInstance);
         return wasRetried ? OpenRun.State.HALTED_AGAIN : OpenRun.State.HALTED;
     }

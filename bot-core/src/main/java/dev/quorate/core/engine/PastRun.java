@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
 /// - `id`: that of its plan; for a restore, the new one
 /// - `replaced`: the id before a restore, if its plan names it
 /// - `suffix`: under which a restore sets the old data aside
-/// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored cluster has clients
+/// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored
+///   cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
 /// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
 /// - `replaces`: whether its plan takes members out and brings their hosts back
@@ -61,7 +62,8 @@ record PastRun(
                 plan.actions(Action.SetAside.class).map(Action.SetAside::suffix).findFirst(),
                 run.state(),
                 run.touched(),
-                run.pointsPassed().stream().anyMatch(step -> step <= run.verified()) || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
+                run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
+                        || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
                 plan.focus().stream().map(HostFocus::address).toList(),
                 plan.leftToJoin(),
@@ -76,7 +78,9 @@ record PastRun(
                 .filter(number -> plan.step(number).effects().starts().isPresent())
                 .boxed()
                 .toList();
-        var standing = starts.stream().filter(number -> number <= run.mark().step() || run.left().contains(number)).count();
+        var standing = starts.stream()
+                .filter(number -> number <= run.mark().step() || run.left().contains(number))
+                .count();
         return run.state() == RunState.FAILED && run.mark().isBack() && 2 * standing > starts.size();
     }
 

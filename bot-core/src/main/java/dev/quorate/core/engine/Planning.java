@@ -42,7 +42,8 @@ public final class Planning {
     private Optional<Planned> foreseen(ParsedCommand.Wanted wanted, Inventory cluster, ClusterState seen) {
         var runbook = runbook(wanted);
         var objection = objection(runbook, cluster, seen);
-        if (objection.isPresent() || (runbook.touchesMembers() && seen.hosts().stream().allMatch(Planning::hasNoLogin))) {
+        if (objection.isPresent()
+                || (runbook.touchesMembers() && seen.hosts().stream().allMatch(Planning::hasNoLogin))) {
             return objection.map(refusal -> refusal);
         }
         var ask = new Ask(wanted.runbook(), seen.name(), wanted.slots(), Optional.empty(), "nobody");
@@ -66,10 +67,14 @@ public final class Planning {
                 .orElseThrow();
     }
 
-    /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something else manages its members.
+    /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something
+    /// else manages its members.
     static Optional<Refusal> objection(Runbook runbook, Inventory cluster, ClusterState seen) {
         return AnotherCluster.refusal(seen)
-                .or(() -> Optional.of(new Refusal("I planned nothing for " + seen.name() + ".", "My machine is too slow for me to tell how all members are.", SlowBot.CURE + " Then ask again."))
+                .or(() -> Optional.of(new Refusal(
+                                "I planned nothing for " + seen.name() + ".",
+                                "My machine is too slow for me to tell how all members are.",
+                                SlowBot.CURE + " Then ask again."))
                         .filter(_ -> runbook.touchesMembers() && SlowBot.hidesAny(seen)))
                 .or(() -> manager(cluster, seen)
                         .filter(_ -> runbook.touchesMembers())

@@ -76,10 +76,13 @@ public sealed interface Cure {
         }
 
         private static Stream<Cure> answer(String condition, List<Cure> cures) {
-            var plain = cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
+            var plain =
+                    cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
             var first = plain.getFirst() instanceof Command(var words, var command)
                     ? new Command(condition + words, command)
-                    : new ByHand(condition + plain.getFirst().words(), plain.getFirst().lines());
+                    : new ByHand(
+                            condition + plain.getFirst().words(),
+                            plain.getFirst().lines());
             return Stream.concat(Stream.of(first), plain.stream().skip(1));
         }
     }

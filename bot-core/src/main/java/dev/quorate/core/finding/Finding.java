@@ -77,7 +77,8 @@ public record Finding(
 
     /// The commands of the chat among its cures. Those that depend on a question are left out, so they get no button.
     public List<String> commands() {
-        return cures.stream().filter(Cure.Command.class::isInstance)
+        return cures.stream()
+                .filter(Cure.Command.class::isInstance)
                 .flatMap(cure -> cure.lines().stream())
                 .toList();
     }

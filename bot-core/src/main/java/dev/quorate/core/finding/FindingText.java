@@ -51,7 +51,8 @@ public final class FindingText {
         var leadsOn = words.endsWith(":");
         return switch (cure) {
             case Cure.Command _ -> (leadsOn ? words.substring(0, words.length() - 1) + "." : words) + " Ask me:";
-            case Cure.ByHand _, Cure.Choice _ -> leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
+            case Cure.ByHand _, Cure.Choice _ ->
+                leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
         };
     }
 
@@ -88,7 +89,9 @@ public final class FindingText {
 
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
-        return finding.cures().getFirst().spelledOut().stream().map(FindingText::inOneLine).collect(Collectors.joining(" "));
+        return finding.cures().getFirst().spelledOut().stream()
+                .map(FindingText::inOneLine)
+                .collect(Collectors.joining(" "));
     }
 
     private static String inOneLine(Cure cure) {

@@ -35,7 +35,8 @@ public interface Question {
     }
 
     /// Returns what the second sample adds. It must be present if the answer said that more follows.
-    default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
+    default Optional<Report> followUp(
+            Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
         return Optional.empty();
     }
 }

@@ -102,8 +102,9 @@ public final class EventNotices {
                 List.of(run(
                         now,
                         "running: " + Vote.speaker(person, account) + " said `abort`. I undo what can be undone."));
-            case RunEvent.Skipped(var mark) -> List.of(run(now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
- case RunEvent.Parked(var left) ->
+            case RunEvent.Skipped(var mark) ->
+                List.of(run(now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
+            case RunEvent.Parked(var left) ->
                 List.of(run(now, "paused: I am shutting down, and continue when I am back. " + left));
             case RunEvent.Recovered(var where) -> List.of(run(now, now.state().word() + ": " + where));
             case RunEvent.Closed(_, var summary) ->
@@ -230,7 +231,8 @@ public final class EventNotices {
         return mark.isBack() ? step.undo().words() : step.title();
     }
 
-    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends with a command has a better one.
+    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends with
+    /// a command has a better one.
     private static String lastLine(List<String> choices) {
         return choices.contains("retry")
                 ? "\nWhen the cause is gone, say `retry`."

@@ -53,7 +53,8 @@ public final class ThreadLines {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Skipped _, RunEvent.Parked _,
+                    RunEvent.Skipped _,
+                    RunEvent.Parked _,
                     RunEvent.Recovered _ -> lines;
         };
         return Stream.concat(kept.stream(), told.stream().filter(Notice.CardShown.class::isInstance))

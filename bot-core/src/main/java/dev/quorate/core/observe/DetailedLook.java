@@ -18,8 +18,10 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         var wanted = EnumSet.noneOf(Detail.class);
         wanted.addAll(step.before().details());
         wanted.addAll(step.after().details());
-        // A removal names no host, so the focus is still that of the step before. In a plan for several members it is another one.
-        var read = step.before() instanceof DataCheck.DownWithoutMore(_, var host) && focus.filter(one -> one.address().equals(host)).isEmpty()
+        // A removal names no host, so the focus is still that of the step before. In a plan for several members it is
+        // another one.
+        var read = step.before() instanceof DataCheck.DownWithoutMore(_, var host)
+                        && focus.filter(one -> one.address().equals(host)).isEmpty()
                 ? new StoredData(cluster, clock).on(host, seen)
                 : seen;
         return wanted.isEmpty() ? read : with(wanted, focus, read, Optional.of(writes));

@@ -29,10 +29,15 @@ final class UnlistedEndpoints {
     }
 
     /// Without a quorum nobody lists the members. Then a host is asked if a plan works on it, or if etcd runs there.
-    static List<Url> withoutList(List<EndpointView> views, List<HostView> hosts, List<HostFocus> focus, Inventory inventory) {
+    static List<Url> withoutList(
+            List<EndpointView> views, List<HostView> hosts, List<HostFocus> focus, Inventory inventory) {
         return Stream.concat(
                         focus.stream().map(HostFocus::address),
-                        hosts.stream().filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent()).map(HostView::address))
+                        hosts.stream()
+                                .filter(host -> host.unit()
+                                        .filter(HostView.UnitFacts::running)
+                                        .isPresent())
+                                .map(HostView::address))
                 .filter(_ -> views.stream().allMatch(view -> members(view).isEmpty()))
                 .flatMap(host -> inventory.endpointAt(host).stream())
                 .filter(url -> !inventory.endpoints().contains(url))

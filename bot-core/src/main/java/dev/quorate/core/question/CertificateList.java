@@ -57,7 +57,8 @@ record CertificateList() implements Question {
                         .thenComparing(CertificateEnd::what))
                 .forEach(one -> rows.add(row(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
-        var due = new Advisor(planner, seen).advice().findings().stream().filter(CertificateEnd::isAbout).toList();
+        var due = new Advisor(planner, seen)
+                .advice().findings().stream().filter(CertificateEnd::isAbout).toList();
         due.stream().findFirst().ifPresent(first -> {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));

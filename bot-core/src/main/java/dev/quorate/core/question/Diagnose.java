@@ -85,7 +85,8 @@ public record Diagnose() implements Question {
     }
 
     @Override
-    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
+    public Optional<Report> followUp(
+            Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
         var before = Findings.in(first);
         var advice = new Advisor(planner, second).advice();
         var all = advice.findings();
@@ -162,8 +163,6 @@ public record Diagnose() implements Question {
                 .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));
         return rows;
     }
-
-    
 
     private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();

@@ -50,7 +50,8 @@ public record Health() implements Question {
         var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
         for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
-            rows.addAll(advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
+            rows.addAll(
+                    advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
         }
         if (findings.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
@@ -71,8 +72,6 @@ public record Health() implements Question {
                 .about(findings)
                 .offering(buttons.toList());
     }
-
-    
 
     /// Scripts use `health` as a probe, and a cluster that is only slow passes it.
     private static boolean decides(Finding finding) {

@@ -16,9 +16,9 @@ import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
 
-/// `recover cluster` or `restore cluster` without a source. It is refused with the whole command. Help does not list it.
+/// `recover cluster` or `restore cluster` without a source. It is refused with the whole command. Help does not list
+/// it.
 public record RecoverySource(Kind kind) implements Question {
-    
 
     /// The command that was meant.
     public enum Kind {
@@ -57,17 +57,26 @@ public record RecoverySource(Kind kind) implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var advisor = new Advisor(planner, seen);
-        return Report.of(refusal(seen, planner, advisor.advice()).text().lines().map(Report.Row::text).toList());
+        return Report.of(refusal(seen, planner, advisor.advice())
+                .text()
+                .lines()
+                .map(Report.Row::text)
+                .toList());
     }
 
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
         var what = "I planned nothing for " + seen.name() + ".";
         var why = "`" + kind.words + " from` needs a source: " + kind.source;
-        var isNextStep = advice.rows().stream().map(Report.Row::text).anyMatch(command -> command.startsWith(kind.words));
+        var isNextStep =
+                advice.rows().stream().map(Report.Row::text).anyMatch(command -> command.startsWith(kind.words));
         var instead = isNextStep
                 ? "Ask " + BotCommand.DIAGNOSE + "."
-                : whole(seen).map(command -> offering(command, seen, planner)).orElse(
-                        kind == Kind.RECOVER ? "I see no host that has any data." : "I have no snapshot of this cluster.");
+                : whole(seen)
+                        .map(command -> offering(command, seen, planner))
+                        .orElse(
+                                kind == Kind.RECOVER
+                                        ? "I see no host that has any data."
+                                        : "I have no snapshot of this cluster.");
         return new Advisor(planner, seen).completed(new Refusal(what, why, instead), advice);
     }
 
@@ -85,8 +94,17 @@ public record RecoverySource(Kind kind) implements Question {
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
-            case RESTORE -> "My newest snapshot is from " + Utc.day(new LastResort(seen).newestSnapshot().orElseThrow().at()) + ".";
+            case RESTORE ->
+                "My newest snapshot is from "
+                        + Utc.day(new LastResort(seen)
+                                .newestSnapshot()
+                                .orElseThrow()
+                                .at()) + ".";
         };
-        return source + (command.clause().isEmpty() ? " If you need that, ask " : " Only if " + command.clause() + " is gone for good, ask ") + command + ".";
+        return source
+                + (command.clause().isEmpty()
+                        ? " If you need that, ask "
+                        : " Only if " + command.clause() + " is gone for good, ask ")
+                + command + ".";
     }
 }

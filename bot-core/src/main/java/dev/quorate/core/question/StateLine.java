@@ -38,13 +38,15 @@ public final class StateLine {
 
     /// Whether a look without a quorum says nothing about the cluster, since the fault may be the bot's.
     public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
-        return (isOwnTrouble(findings) && !isMajorityRefusing(seen)) || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
+        return (isOwnTrouble(findings) && !isMajorityRefusing(seen))
+                || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
     }
 
     /// A slow bot misses answers, but a refused connection is no matter of time.
     private static boolean isMajorityRefusing(ClusterState seen) {
         var refusing = seen.endpoints().stream()
-                .filter(view -> view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
+                .filter(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
                 .count();
         return SlowBot.hidesAny(seen) && 2 * refusing > seen.endpoints().size();
     }

@@ -126,7 +126,11 @@ final class SimulatedEtcd {
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
-                var outcome = snapshots.save(file, via.data.revision, databases.fileBytes(via.host.address) + CHECKSUM_BYTES, via.data.alarms);
+                var outcome = snapshots.save(
+                        file,
+                        via.data.revision,
+                        databases.fileBytes(via.host.address) + CHECKSUM_BYTES,
+                        via.data.alarms);
                 if (outcome instanceof Outcome.Done) {
                     world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
                 }

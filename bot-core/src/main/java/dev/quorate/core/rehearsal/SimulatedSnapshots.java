@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 /// The snapshots that were kept, by file name, the newest last. Guarded by its cluster.
 final class SimulatedSnapshots {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
-    
 
     private final Clock clock;
     private final LinkedHashMap<String, Snapshot> kept = new LinkedHashMap<>();

@@ -129,7 +129,7 @@ final class Fold {
             }
             case RunEvent.Stopped(var left) -> wait(RunState.STOPPED, left, List.of("resume", "abort"));
             case RunEvent.Skipped _ -> leave();
- case RunEvent.Parked(var left) -> {
+            case RunEvent.Parked(var left) -> {
                 state = RunState.PAUSED;
                 last = left;
             }

@@ -25,7 +25,9 @@ public record ClusterView(
         boolean speaks,
         Optional<ClusterState> seen,
         String headline,
-        Advice advice, Past past, Optional<Instant> quietUntil) {
+        Advice advice,
+        Past past,
+        Optional<Instant> quietUntil) {
 
     /// The worst first.
     public enum State {

@@ -43,7 +43,8 @@ final class Explanations {
                         && sight.seen().exam().underWay().isEmpty()
                         && closer.signs().equals(sight.signs()))
                 .map(Examined::advice)
-                .orElseGet(() -> new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
+                .orElseGet(() ->
+                        new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
     }
 
     /// Empty if the closer look finds the missing members up, or has to wait for its turn.

@@ -189,7 +189,8 @@ final class Lookout implements Incidents.Explainer {
 
     @Override
     public String state() {
-        return sight.map(now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
+        return sight.map(
+                        now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
                 .orElse("I have not looked at " + name() + " yet.");
     }
 

@@ -43,9 +43,12 @@ class MembershipTest {
     void entries_that_a_database_has_kept_of_removed_members_do_not_count() {
         var zombie = new StoredMembers.One(new MemberId(77), false, "http://10.0.1.2:2380");
         var elsewhere = new StoredMembers.One(new MemberId(78), false, "http://10.9.9.9:2380");
-        var scene = storing(List.of(zombie, elsewhere, entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")));
+        var scene =
+                storing(List.of(zombie, elsewhere, entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")));
 
-        assertThat(scene.state().lastMemberList()).map(Member::id).containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
+        assertThat(scene.state().lastMemberList())
+                .map(Member::id)
+                .containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
     }
 
     @Test

@@ -113,7 +113,8 @@ final class DataCausesTest {
     void no_restore_is_advised_while_another_member_may_have_the_data() {
         var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
         var host = new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED);
-        assertThat(host.finding("database-damaged").meaning()).contains("Keep etcd stopped there (`systemctl stop etcd2.service`)");
+        assertThat(host.finding("database-damaged").meaning())
+                .contains("Keep etcd stopped there (`systemctl stop etcd2.service`)");
         assertThat(host.advice()).noneMatch(line -> line.matches("(restore|recover|replace) .*"));
     }
 

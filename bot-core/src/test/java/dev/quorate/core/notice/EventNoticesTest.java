@@ -30,7 +30,8 @@ class EventNoticesTest {
                         "permitted did:1 intended:2 deferred:2 did:2 stop stopped resumed intended:3 acted:3 invain:3",
                         "permitted did:1 intended:2 failed:2 needsperson retry parked recovered did:2",
                         "permitted stop stopped abort",
-"permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort failed:-5 needsperson abort failed:-4 skipped:-4",
+                        "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort failed:-5 needsperson abort"
+                                + " failed:-4 skipped:-4",
                         "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 unknown:-4"
                                 + " notdone:-4 deferred:-4 failed:-4 needsperson abort did:-4 closed:failed",
                         "permitted did:1 did:2 rebooted stop stopped abort did:-2 did:-1 closed:failed",

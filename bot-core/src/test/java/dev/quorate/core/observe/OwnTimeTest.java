@@ -151,7 +151,9 @@ final class OwnTimeTest {
     private Report health() throws InterruptedException {
         var health = new Health();
         return health.answer(
-                Optional.empty(), new Checkups(UnaryOperator.identity(), machine).at(watched, health.details()), Planner.NONE);
+                Optional.empty(),
+                new Checkups(UnaryOperator.identity(), machine).at(watched, health.details()),
+                Planner.NONE);
     }
 
     private static List<String> codes(Report report) {

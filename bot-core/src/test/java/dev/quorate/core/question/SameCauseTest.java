@@ -28,8 +28,8 @@ class SameCauseTest {
                 .state();
 
         assertThat(List.of(new Diagnose(), new Health()))
-                .allSatisfy(question -> assertThat(
-                                question.answer(Optional.empty(), seen, Planner.NONE).text())
+                .allSatisfy(question -> assertThat(question.answer(Optional.empty(), seen, Planner.NONE)
+                                .text())
                         .contains(
                                 "Begin with 10.0.1.2. Afterwards, do the same for 10.0.1.3.",
                                 "Ask me:\n  start member 10.0.1.2"));

@@ -39,7 +39,8 @@ class UnknownCauseTest {
                                                     new LogLine(
                                                             Scene.AT.minusSeconds(5),
                                                             "{\"level\":\"info\",\"msg\":\"all is calm\"}")))),
-                                    Map.of())), Planner.NONE);
+                                    Map.of())),
+                    Planner.NONE);
 
     @Test
     void it_says_so_quotes_the_last_errors_and_advises_no_plan() {

@@ -143,7 +143,8 @@ public final class SimulatedMachines {
         }
         var members = leaders.getFirst().data.members;
         var serving = world.raft.peersOf(leaders.getFirst().data).stream()
-                .filter(peer -> peer.answersClients() && !peer.isLearner() && peer.leader.equals(leaders.getFirst().leader))
+                .filter(peer ->
+                        peer.answersClients() && !peer.isLearner() && peer.leader.equals(leaders.getFirst().leader))
                 .map(peer -> world.hosts.indexOf(peer.host) + 1)
                 .collect(Collectors.toSet());
         return serving.size() == members.size() ? serving : Set.of();

@@ -71,8 +71,8 @@ final class PacingTest {
         var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
         var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var notebook = new Notebook(new MemoryJournal().store().outbox());
-        var around =
-                new Surroundings(seen -> seen, _ -> List.of(), _ -> Planner.NONE, (_, _) -> {}, notebook, new Roster(Map.of()), clock);
+        var around = new Surroundings(
+                seen -> seen, _ -> List.of(), _ -> Planner.NONE, (_, _) -> {}, notebook, new Roster(Map.of()), clock);
         var history = new History(url -> url);
         var glances = new Glances(cluster, around, history, pacing, Duration.ZERO);
         var explanations = new Explanations(cluster, around, history, pacing);

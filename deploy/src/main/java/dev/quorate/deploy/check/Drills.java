@@ -73,7 +73,8 @@ public final class Drills {
                 .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
                 .with(lineage(seen.name()));
         return Stream.concat(
-                        new Advisor(new Planning(Runbooks.all()).of(cluster.inventory()), examined).advice().findings().stream().map(cause -> CheckLine.of(seen.name(), cause)),
+                        new Advisor(new Planning(Runbooks.all()).of(cluster.inventory()), examined)
+                                .advice().findings().stream().map(cause -> CheckLine.of(seen.name(), cause)),
                         new DrillFindings(seen)
                                 .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
                 .toList();

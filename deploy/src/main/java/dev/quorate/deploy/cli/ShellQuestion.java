@@ -148,7 +148,8 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             return new Told(
                     told.cluster(),
                     seen,
-                    question.followUp(member, told.seen(), seen, planner(told.cluster())).orElseThrow());
+                    question.followUp(member, told.seen(), seen, planner(told.cluster()))
+                            .orElseThrow());
         });
         later.stream().filter(told -> !all.contains(told)).forEach(this::print);
         return later;

@@ -78,7 +78,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.AbortAsked(var person, var account) ->
                 who(person, account) + " asked to abort: taking back what can be taken back";
             case RunEvent.Skipped(var mark) -> mark + " skipped, for the same obstacle as the one before";
- case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
+            case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
             case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
             case RunEvent.Closed(var state, var summary) ->
                 (state == RunState.DENIED ? "ended" : state.word()) + " after " + Times.words(total) + said(summary);

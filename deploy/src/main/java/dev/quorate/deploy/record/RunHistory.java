@@ -152,7 +152,8 @@ public final class RunHistory {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Skipped _, RunEvent.Parked _,
+                    RunEvent.Skipped _,
+                    RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> "run";
         };
@@ -185,7 +186,8 @@ public final class RunHistory {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Skipped _, RunEvent.Parked _,
+                    RunEvent.Skipped _,
+                    RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> Optional.empty();
         };

@@ -105,7 +105,8 @@ final class HaltingJournal implements Journal {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Skipped _, RunEvent.Parked _,
+                    RunEvent.Skipped _,
+                    RunEvent.Parked _,
                     RunEvent.Recovered _ -> kind;
         };
     }

@@ -51,7 +51,7 @@ final class LabStage implements Stage {
         cluster = night.cluster();
         writes = new LoggedWrites(cluster.spare());
         Lab.fetch(cluster.version());
- Lab.fetch(cluster.newerVersion());
+        Lab.fetch(cluster.newerVersion());
         Lab.boot(cluster.spare(), choices());
         bot = new NightBot();
     }
@@ -175,13 +175,19 @@ final class LabStage implements Stage {
     @Override
     public void runOn(int host, String line) {
         note("* on " + host + ": " + line);
-        change(true, () -> Lab.on(host, "sudo sh -c '" + line.replace("'", "'\\''") + "'").requireSuccess());
+        change(
+                true,
+                () -> Lab.on(host, "sudo sh -c '" + line.replace("'", "'\\''") + "'")
+                        .requireSuccess());
     }
 
     /// The drop-in comes after that of the fault.
     @Override
     public void setQuota(int host, long bytes) {
-        runOn(host, "printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=" + Math.max(bytes, USUAL_QUOTA) + "\\n' >/etc/systemd/system/etcd2.service.d/70-quota.conf");
+        runOn(
+                host,
+                "printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=" + Math.max(bytes, USUAL_QUOTA)
+                        + "\\n' >/etc/systemd/system/etcd2.service.d/70-quota.conf");
     }
 
     @Override

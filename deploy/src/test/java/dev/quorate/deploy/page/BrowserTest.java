@@ -246,7 +246,8 @@ final class BrowserTest {
                 view.inventory(),
                 true,
                 Optional.of(seen),
-                HOSTILE, new Advice(List.of(finding), Optional.of(finding)),
+                HOSTILE,
+                new Advice(List.of(finding), Optional.of(finding)),
                 past,
                 Optional.of(at.plusSeconds(7200)));
     }

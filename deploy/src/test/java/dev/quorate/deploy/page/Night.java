@@ -104,7 +104,8 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                 view.inventory(),
                 true,
                 Optional.of(seen.with(seen.exam().beside(List.of(open)))),
-                view.headline(), new Advice(List.of(), Optional.empty()),
+                view.headline(),
+                new Advice(List.of(), Optional.empty()),
                 view.past(),
                 Optional.empty());
     }

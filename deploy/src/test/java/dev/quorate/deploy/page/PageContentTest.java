@@ -78,7 +78,13 @@ final class PageContentTest {
                 new Past.Point(second - 60, false, false, none, none, none, none));
         var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of());
         stage.show(new ClusterView(
-                view.inventory(), true, view.seen(), view.headline(), new Advice(List.of(), Optional.empty()), past, Optional.empty()));
+                view.inventory(),
+                true,
+                view.seen(),
+                view.headline(),
+                new Advice(List.of(), Optional.empty()),
+                past,
+                Optional.empty()));
 
         assertThat(alice.get("/clusters/prod").body())
                 .contains("no answer from")
@@ -91,7 +97,8 @@ final class PageContentTest {
                 stage.look("prod").inventory(),
                 false,
                 Optional.empty(),
-                "Not seen yet.", new Advice(List.of(), Optional.empty()),
+                "Not seen yet.",
+                new Advice(List.of(), Optional.empty()),
                 Past.NONE,
                 Optional.empty()));
 

@@ -186,7 +186,8 @@ final class PageStage implements Board, AutoCloseable {
                     watched(name).inventory(),
                     true,
                     Optional.of(seen),
-                    StateLine.of(seen, findings), new Advisor(Planner.NONE, seen).on(findings),
+                    StateLine.of(seen, findings),
+                    new Advisor(Planner.NONE, seen).on(findings),
                     Past.NONE,
                     Optional.empty()));
         } catch (InterruptedException e) {

@@ -97,7 +97,10 @@ public final class Defragment implements Runbook {
                     "A member does not answer while it defragments, and the cluster cannot spare one: "
                             + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()
-                            ? "Ask `diagnose` what is wrong, and repair that." + (health.isFull() ? " If the quota cannot wait, ask " + BotCommand.FREE_SPACE + "." : "")
+                            ? "Ask `diagnose` what is wrong, and repair that."
+                                    + (health.isFull()
+                                            ? " If the quota cannot wait, ask " + BotCommand.FREE_SPACE + "."
+                                            : "")
                             : "If clients can bear the pause, ask " + BotCommand.FREE_SPACE
                                     + ", which may also compact."));
         }

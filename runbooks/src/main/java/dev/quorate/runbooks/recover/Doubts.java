@@ -52,8 +52,6 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         return doubts;
     }
 
-    
-
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those that a
     /// restore has replaced, and the last sighting of a cluster that still has all of it.
     private ClusterState rivals(Optional<KeyLoss> loss) {

@@ -43,8 +43,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         if (chosen.isLearner(cluster.seen()) || chosen.wasRemoved(cluster.seen())) {
             return new LoneLearner(ask, cluster, refusals, chosen).plan(stopping());
         }
-        return room()
-                .<Planned>map(refusal -> refusal)
+        return room().<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Overrides.standingAlone(
                                 refusals,
                                 chosen.place(),
@@ -260,7 +259,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .forEach(host -> remarks.add(
                         "You named " + host.address() + " as lost. It must never start with its old data again."));
         partitionWarning().ifPresent(remarks::add);
-        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit, so it does not come back. I could not compare its data."));
+        cluster.bare()
+                .forEach(address -> remarks.add(
+                        address + " has no etcd unit, so it does not come back. I could not compare its data."));
         Forecast.of(cluster.arithmetic(), steps)
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));

@@ -113,8 +113,6 @@ public final class RecoverCluster implements Runbook {
                 .orElseGet(() -> from(ask, cluster, refusals));
     }
 
-    
-
     private static Planned from(Ask ask, LostCluster cluster, Refusals refusals) {
         var named = cluster.named(ask.target("X"));
         if (named.size() != 1) {
@@ -163,7 +161,9 @@ public final class RecoverCluster implements Runbook {
         if (StaleMajority.by(ask, cluster).isPresent()) {
             return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
         }
-        var whole = survivors.stream().filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen())).toList();
+        var whole = survivors.stream()
+                .filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen()))
+                .toList();
         if (!cluster.isMajority(whole) || cluster.isOutvoted(survivors)) {
             return alone(ask, cluster, refusals, chosen.get());
         }

@@ -59,7 +59,9 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     }
 
     private Optional<Refusal> notLost(Set<Address> lost) {
-        return lost.stream().filter(address -> !cluster.bare().contains(address)).filter(address -> cluster.unreached().stream()
+        return lost.stream()
+                .filter(address -> !cluster.bare().contains(address))
+                .filter(address -> cluster.unreached().stream()
                         .noneMatch(host -> host.address().equals(address)))
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)

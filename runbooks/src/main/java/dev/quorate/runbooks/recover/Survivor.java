@@ -57,7 +57,9 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
     /// Whether a member list that is not behind its data lacks it. Its id never starts again.
     boolean wasRemoved(ClusterState seen) {
-        return new StartSafety(seen, StartRequest.toRejoin(place.address(), seen)).defect().equals(Optional.of(StartSafety.Defect.REMOVED))
+        return new StartSafety(seen, StartRequest.toRejoin(place.address(), seen))
+                        .defect()
+                        .equals(Optional.of(StartSafety.Defect.REMOVED))
                 && !(seen.health() instanceof ClusterHealth.Clear);
     }
 

@@ -187,7 +187,8 @@ public final class HostGuards {
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
 
-    /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A plan may set it aside.
+    /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
+    /// plan may set it aside.
     boolean isSpent() {
         return seen.health() instanceof ClusterHealth.Clear health
                 && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
@@ -195,7 +196,9 @@ public final class HostGuards {
                         .data()
                         .filter(data -> data.end().isPresent())
                         .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> log.cluster().equals(health.id()) ? health.member(log.member()).isEmpty() : seen.holdsOutdatedLog(host.address()))
+                        .filter(log -> log.cluster().equals(health.id())
+                                ? health.member(log.member()).isEmpty()
+                                : seen.holdsOutdatedLog(host.address()))
                         .isPresent();
     }
 

@@ -100,8 +100,6 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         plan));
     }
 
-    
-
     /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.
     private Optional<Refusal> listens(EtcdHost place) {
         return ListenUrls.problem(place.unit(), address, now.peerUrlAt(address), clientUrl())

@@ -39,7 +39,8 @@ public record Leftovers(Ask ask, ClusterState seen) {
                 .orElseGet(otherwise);
     }
 
-    /// There is a plan if a host that the ask `needs` is masked, or if any has our drop-ins. It clears all hosts at once.
+    /// There is a plan if a host that the ask `needs` is masked, or if any has our drop-ins. It clears all hosts at
+    /// once.
     public Optional<Planned> plan(List<Address> needs, Arithmetic members) {
         var left = seen.hosts().stream()
                 .flatMap(host -> host.unit().flatMap(unit -> left(host.address(), unit)).stream())

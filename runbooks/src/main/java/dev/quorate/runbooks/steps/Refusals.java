@@ -55,7 +55,8 @@ public record Refusals(String what) {
         return FindingText.alsoNeededOn(cause, all).map(words -> words + "\n").orElse("") + FindingText.advice(cause);
     }
 
-    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next step.
+    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next
+    /// step.
     public Refusal unclear(ClusterState seen) {
         var causes = Findings.in(seen).stream().filter(Finding::matters).toList();
         var why = causes.stream()

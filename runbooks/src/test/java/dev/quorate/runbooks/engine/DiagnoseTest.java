@@ -140,7 +140,9 @@ class DiagnoseTest {
         bot.cluster.powerOff(2);
 
         assertThat(report().text())
-                .contains("Either the hosts are down, or the network is split", "Is one of 10.0.1.1 and 10.0.1.2 coming back?");
+                .contains(
+                        "Either the hosts are down, or the network is split",
+                        "Is one of 10.0.1.1 and 10.0.1.2 coming back?");
         assertThat(report().buttons()).isEmpty();
     }
 

@@ -44,7 +44,8 @@ class NextStepTest {
     }
 
     @Test
-    void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block() throws InterruptedException {
+    void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block()
+            throws InterruptedException {
         try (var bot = new RehearsalBot(5)) {
             bot.cluster.wipe(2);
             bot.cluster.kill(4);
@@ -59,13 +60,17 @@ class NextStepTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"diagnose", "health", "recover cluster", "remove member 10.0.1.2" + WHY, "restart members" + WHY})
+    @ValueSource(
+            strings = {"diagnose", "health", "recover cluster", "remove member 10.0.1.2" + WHY, "restart members" + WHY
+            })
     void every_answer_about_a_lost_quorum_has_the_same_step(String words) throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.wipe(2);
             bot.cluster.wipe(3);
 
-            assertThat(bot.answer("alice", words)).contains("recover cluster from 10.0.1.1").doesNotContain("Ask `diagnose`");
+            assertThat(bot.answer("alice", words))
+                    .contains("recover cluster from 10.0.1.1")
+                    .doesNotContain("Ask `diagnose`");
         }
     }
 
@@ -77,7 +82,9 @@ class NextStepTest {
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer).contains("the data on 10.0.1.2 and 10.0.1.3 is gone").doesNotContain("start member");
+            assertThat(answer)
+                    .contains("the data on 10.0.1.2 and 10.0.1.3 is gone")
+                    .doesNotContain("start member");
             assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1");
             assertThat(follows(bot, lastLine(answer))).startsWith("done: ").contains("3 voters, 3 healthy");
         }
@@ -90,7 +97,9 @@ class NextStepTest {
 
             var answer = bot.answer("alice", "diagnose");
 
-            assertThat(answer).containsSubsequence("Is one of 10.0.1.2 and 10.0.1.3 coming back?", "If so: Check the power", "If not: ");
+            assertThat(answer)
+                    .containsSubsequence(
+                            "Is one of 10.0.1.2 and 10.0.1.3 coming back?", "If so: Check the power", "If not: ");
             assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1 lost 10.0.1.2,10.0.1.3");
             assertThat(follows(bot, lastLine(answer))).startsWith("done: ");
         }
@@ -116,7 +125,11 @@ class NextStepTest {
             bot.cluster.install(2, new Version(3, 7, 4));
 
             assertThat(bot.answer("alice", "diagnose"))
-                    .containsSubsequence("etcd 3.7.4 is installed on 10.0.1.2", "Install 3.", "When that is done", "replace member 10.0.1.2");
+                    .containsSubsequence(
+                            "etcd 3.7.4 is installed on 10.0.1.2",
+                            "Install 3.",
+                            "When that is done",
+                            "replace member 10.0.1.2");
         }
     }
 
@@ -133,20 +146,26 @@ class NextStepTest {
     }
 
     @Test
-    void a_run_that_halts_for_a_host_asks_whether_it_comes_back_and_leaves_its_undo_out_at_once() throws InterruptedException {
+    void a_run_that_halts_for_a_host_asks_whether_it_comes_back_and_leaves_its_undo_out_at_once()
+            throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.wipe(2);
             bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
 
-            assertThat(follows(bot, "replace member 10.0.1.2")).containsSubsequence("Is 10.0.1.2 coming back?", "`retry ", "If not: ", "`abort ");
+            assertThat(follows(bot, "replace member 10.0.1.2"))
+                    .containsSubsequence("Is 10.0.1.2 coming back?", "`retry ", "If not: ", "`abort ");
             for (var aborts = 0; aborts < 2; aborts++) {
                 var told = bot.told();
                 bot.says("bob", "abort");
                 bot.outcomeAfter(told);
             }
 
-            assertThat(bot.record()).hasAtLeastOneElementOfType(RunEvent.Skipped.class).last().isInstanceOf(RunEvent.Closed.class);
-            assertThat(bot.answer("alice", "diagnose")).contains("A plan of mine has left 10.0.1.2 out of the cluster.");
+            assertThat(bot.record())
+                    .hasAtLeastOneElementOfType(RunEvent.Skipped.class)
+                    .last()
+                    .isInstanceOf(RunEvent.Closed.class);
+            assertThat(bot.answer("alice", "diagnose"))
+                    .contains("A plan of mine has left 10.0.1.2 out of the cluster.");
         }
     }
 

@@ -107,7 +107,8 @@ final class SmallQuestionsTest {
                     .filter(question -> question.phrase().head().equals("logs"))
                     .findFirst()
                     .orElseThrow();
-            var report = logs.answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE).withoutFile();
+            var report = logs.answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE)
+                    .withoutFile();
 
             assertThat(report.text()).contains("error 499");
             assertThat(NoticeLayout.of(new Notice.Reported(report), new Budget(2_500, 800, 2_000))

@@ -24,7 +24,10 @@ public record Cluster(int members, String version, boolean usesDiscovery, boolea
 
     /// The release that stands for a minor version such as `3.5`.
     static String release(String minor) {
-        return VERSIONS.stream().filter(version -> version.startsWith(minor + ".")).findFirst().orElseThrow();
+        return VERSIONS.stream()
+                .filter(version -> version.startsWith(minor + "."))
+                .findFirst()
+                .orElseThrow();
     }
 
     /// A release of the next minor version.

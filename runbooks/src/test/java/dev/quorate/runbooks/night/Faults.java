@@ -82,12 +82,15 @@ final class Faults {
 
     /// The hosts without power or network.
     List<Integer> away() {
-        return lasting.stream().filter(fault -> !fault.kind().hitsBot()).map(Fault::host).toList();
+        return lasting.stream()
+                .filter(fault -> !fault.kind().hitsBot())
+                .map(Fault::host)
+                .toList();
     }
 
     void bringBack(List<Integer> hosts) {
         events.add("by hand: BringBack");
- mend(fault -> hosts.contains(fault.host()));
+        mend(fault -> hosts.contains(fault.host()));
     }
 
     /// The bot answers for what a person does at its word, and no card has announced any loss.

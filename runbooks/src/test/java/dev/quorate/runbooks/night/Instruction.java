@@ -25,21 +25,20 @@ sealed interface Instruction {
 
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
-            "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) members? |restart members"
-                    + "|(?:recover|restore) cluster from |defragment cluster|free space|mount disk on |fix (?:owner|peer)"
-                    + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
-                    + "|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n]*)"
-                    + "|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?: and 10\\.0\\.1\\.\\d+)*)"
-                    + "|raise quota-backend-bytes to at least (?<quota>\\d+)"
-                    + "|(?<!first )[Ii]nstall (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
+            "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) members? |restart"
+                    + " members|(?:recover|restore) cluster from |defragment cluster|free space|mount disk on |fix"
+                    + " (?:owner|peer)|(?:abort|retry|resume) )(?:[^`A-Z\\n"
+                    + "]|(?<=\\d)[TZ])*)(?:`|$)|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start"
+                    + " /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n"
+                    + "]*)|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?: and"
+                    + " 10\\.0\\.1\\.\\d+)*)|raise quota-backend-bytes to at least (?<quota>\\d+)|(?<!first )[Ii]nstall"
+                    + " (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 
     /// Returns the work by hand up to the first command, and that command.
     static List<Instruction> in(String answer, boolean areHostsComingBack) {
         var choice = CHOICE.matcher(answer);
-        var text = choice.find()
-                ? answer.substring(0, choice.start())
-                        + choice.group(areHostsComingBack ? 1 : 2)
-                : answer;
+        var text =
+                choice.find() ? answer.substring(0, choice.start()) + choice.group(areHostsComingBack ? 1 : 2) : answer;
         if (areHostsComingBack) {
             text = FOR_GOOD.matcher(text).replaceAll("");
         }
@@ -62,7 +61,9 @@ sealed interface Instruction {
         if (found.group("minor") != null) {
             return new Install(host, found.group("minor"));
         }
-        return found.group("quota") != null ? new RaiseQuota(host, Long.parseLong(found.group("quota"))) : new Shell(host, found.group("shell"));
+        return found.group("quota") != null
+                ? new RaiseQuota(host, Long.parseLong(found.group("quota")))
+                : new Shell(host, found.group("shell"));
     }
 
     /// The host that follows as "on HOST", or else the last one that was named so.
@@ -79,6 +80,9 @@ sealed interface Instruction {
     }
 
     private static List<Integer> hostsIn(String text) {
-        return ADDRESS.matcher(text).results().map(found -> Integer.parseInt(found.group(1))).toList();
+        return ADDRESS.matcher(text)
+                .results()
+                .map(found -> Integer.parseInt(found.group(1)))
+                .toList();
     }
 }

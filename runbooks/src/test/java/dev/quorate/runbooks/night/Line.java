@@ -8,16 +8,8 @@ import java.util.List;
 /// - `steps`: how many a plan has
 /// - `remarks`: those of a plan
 
-public record Line(
-        String kind,
-        String plan,
-        int step,
-        String state,
-        String text,
-        int steps,
-        List<String> remarks) {
+public record Line(String kind, String plan, int step, String state, String text, int steps, List<String> remarks) {
     public Line {
         remarks = List.copyOf(remarks);
-        
     }
 }

@@ -110,8 +110,7 @@ final class MemoryBot implements ChatPort.Live {
             }
             case Notice.StepChanged(_, var plan, var mark, var state, var text) ->
                 room.accept(new Line("step", brief(plan), mark.step(), state.word(), text, 0, List.of()));
-            case Notice.RunChanged(_, var plan, var state, var text) ->
-                post("run", plan, state.word(), text);
+            case Notice.RunChanged(_, var plan, var state, var text) -> post("run", plan, state.word(), text);
             case Notice.VoteCast vote ->
                 post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text());
             case Notice.Refused refused -> post("refusal", "", "", refused.text());
@@ -120,8 +119,7 @@ final class MemoryBot implements ChatPort.Live {
             case Notice.Broken(_, var text) -> post("error", "", "", text);
             case Notice.Abridged(var whole, _) -> post(whole);
             case Notice.Timed(var answer, _) -> post(answer);
-            case Notice.Answered _, Notice.Offered _, Notice.AlreadyAsked _ ->
-                post("answer", "", "", notice.text());
+            case Notice.Answered _, Notice.Offered _, Notice.AlreadyAsked _ -> post("answer", "", "", notice.text());
             case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
         }
     }
@@ -134,7 +132,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     private void post(String kind, String plan, String state, String text) {
- room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of()));
+        room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of()));
     }
 
     private static String word(boolean isHealthy) {

@@ -76,7 +76,8 @@ final class MemoryStage implements Stage {
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
         IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 4 * QUOTA));
- bot = startBot(); repeat(WRITES, this::write);
+        bot = startBot();
+        repeat(WRITES, this::write);
         repeat(COMPACTIONS, machines::compact);
         repeat(TICKS, () -> bot.tick());
     }

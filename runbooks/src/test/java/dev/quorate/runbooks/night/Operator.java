@@ -42,7 +42,8 @@ public final class Operator {
     }
 
     private Verdict play() {
-        night.past().ifPresent(past -> events.add("past " + past.operation() + ": " + outcomeOf(runs.ask(prepare(past)))));
+        night.past()
+                .ifPresent(past -> events.add("past " + past.operation() + ": " + outcomeOf(runs.ask(prepare(past)))));
         saveSnapshot();
         stage.copyDisks();
         room.awaitSilence();
@@ -50,12 +51,16 @@ public final class Operator {
         events.add("outcome: " + outcomeOf(answer));
         faults.strikeRest();
         faults.mendBot();
-        var deadEnd = followAdvice(answer.filter(line -> line.kind().equals("refusal") && !faults.hasStruckAfterwards()));
+        var deadEnd =
+                followAdvice(answer.filter(line -> line.kind().equals("refusal") && !faults.hasStruckAfterwards()));
         events.add("commands: " + followed.size());
         faults.inspect();
         judge.excuses().forEach(excuse -> events.add("excused: " + excuse));
         return new Verdict(
-                night, Stream.concat(judge.violations().stream(), deadEnd.stream()).toList(), events, room.transcript());
+                night,
+                Stream.concat(judge.violations().stream(), deadEnd.stream()).toList(),
+                events,
+                room.transcript());
     }
 
     private void saveSnapshot() {
@@ -81,11 +86,14 @@ public final class Operator {
             events.add("approved: " + night.task().operation());
         }
         runs.catchUp();
- if (runs.open().isEmpty()) { return answer; }
+        if (runs.open().isEmpty()) {
+            return answer;
+        }
         room.awaitSilence();
         faults.strike(Moment.HALTED, ALL);
         var order = night.stop()
-                .filter(_ -> answer.filter(line -> line.state().equals("stopped")).isPresent())
+                .filter(_ ->
+                        answer.filter(line -> line.state().equals("stopped")).isPresent())
                 .map(Night.Stop::then)
                 .orElse(night.afterHalt());
         return runs.order(order + " " + runs.open().orElseThrow().plan())
@@ -127,7 +135,11 @@ public final class Operator {
     /// The next step is the last paragraph.
     private List<Instruction> diagnose() {
         room.say("alice", "diagnose");
-        return room.await(line -> line.kind().equals("health") && (line.text().startsWith(stage.clusterName()) || line.text().startsWith("I cannot")), Runs.ANSWER)
+        return room.await(
+                        line -> line.kind().equals("health")
+                                && (line.text().startsWith(stage.clusterName())
+                                        || line.text().startsWith("I cannot")),
+                        Runs.ANSWER)
                 .map(line -> instructionsIn(line.text().substring(line.text().lastIndexOf("\n\n") + 1)))
                 .orElse(List.of());
     }
@@ -138,12 +150,14 @@ public final class Operator {
 
     /// Nobody can make a cluster without a host.
     private boolean areHostsComingBack() {
-        return night.hostsReturn() || night.cluster().memberHosts().stream().allMatch(host -> faults.away().contains(host) || mayLeave(host));
- }
+        return night.hostsReturn()
+                || night.cluster().memberHosts().stream()
+                        .allMatch(host -> faults.away().contains(host) || mayLeave(host));
+    }
 
- private boolean mayLeave(int host) {
- var task = night.task();
- return (task.operation() == Operation.REMOVE || task.operation() == Operation.MOVE) && host == task.host();
+    private boolean mayLeave(int host) {
+        var task = night.task();
+        return (task.operation() == Operation.REMOVE || task.operation() == Operation.MOVE) && host == task.host();
     }
 
     private void doByHand(Instruction instruction) {
@@ -155,23 +169,28 @@ public final class Operator {
                 }
             }
             case Instruction.Shell(var host, var line) -> faults.byHand(instruction, () -> stage.runOn(host, line));
-            case Instruction.RaiseQuota(var host, var bytes) -> faults.byHand(instruction, () -> stage.setQuota(host, bytes));
-            case Instruction.Install(var host, var minor) -> faults.byHand(instruction, () -> stage.install(host, Cluster.release(minor)));
+            case Instruction.RaiseQuota(var host, var bytes) ->
+                faults.byHand(instruction, () -> stage.setQuota(host, bytes));
+            case Instruction.Install(var host, var minor) ->
+                faults.byHand(instruction, () -> stage.install(host, Cluster.release(minor)));
         }
     }
 
-    /// Every member serves and votes, and the cluster has its size, less the hosts that are gone for good or were to leave.
+    /// Every member serves and votes, and the cluster has its size, less the hosts that are gone for good or were to
+    /// leave.
     private boolean isWhole() {
         var serving = stage.hostsIfAllServe();
         return !serving.isEmpty()
                 && !stage.inspect().hasNoSpaceAlarm()
                 && night.cluster().memberHosts().stream()
-                        .allMatch(host -> serving.contains(host) || serving.size() >= night.cluster().members()
+                        .allMatch(host -> serving.contains(host)
+                                || serving.size() >= night.cluster().members()
                                 || (faults.away().contains(host) && !night.hostsReturn())
                                 || mayLeave(host));
     }
 
     private static String outcomeOf(Optional<Line> answer) {
-        return answer.map(line -> line.kind().equals("run") ? line.state() : line.kind()).orElse("silence");
+        return answer.map(line -> line.kind().equals("run") ? line.state() : line.kind())
+                .orElse("silence");
     }
 }

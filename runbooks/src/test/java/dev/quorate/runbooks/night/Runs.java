@@ -45,8 +45,8 @@ final class Runs {
     /// Waits for a run that is still at work, as after the bot has got its disk back.
     void catchUp() {
         for (var waits = 0; waits < MOST_WAITS && open.isPresent() && !isHalted; waits++) {
- var _ = atRest(follow(open.get()));
-}
+            var _ = atRest(follow(open.get()));
+        }
     }
 
     Optional<Line> ask(String words) {
@@ -86,7 +86,8 @@ final class Runs {
         return Optional.empty();
     }
 
-    /// Gives an order to the open run, and finds a second person if the bot asks for one. Returns the refusal, or the run's next rest.
+    /// Gives an order to the open run, and finds a second person if the bot asks for one. Returns the refusal, or the
+    /// run's next rest.
     Optional<Line> order(String words) {
         var plan = open.orElseThrow();
         var answer = Optional.<Line>empty();
@@ -135,7 +136,8 @@ final class Runs {
         if (step.state().equals("acted") || step.state().equals("verified")) {
             faults.strike(Moment.DURING, percent);
         }
-        if (step.state().equals("started") && stop.filter(order -> order.percent() < percent).isPresent()) {
+        if (step.state().equals("started")
+                && stop.filter(order -> order.percent() < percent).isPresent()) {
             stop = Optional.empty();
             events.add("order: stop");
             room.interrupt("alice", "stop " + plan.plan());

@@ -36,7 +36,8 @@ public interface Stage extends AutoCloseable {
     /// A running etcd does not notice.
     void install(int host, String version);
 
-    /// Returns the hosts of the members if there is one cluster, and each of its members serves and votes. Otherwise none.
+    /// Returns the hosts of the members if there is one cluster, and each of its members serves and votes. Otherwise
+    /// none.
     Set<Integer> hostsIfAllServe();
 
     /// Changes nothing, and may be called while a run is under way.

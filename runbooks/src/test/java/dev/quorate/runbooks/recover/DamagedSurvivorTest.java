@@ -29,9 +29,7 @@ class DamagedSurvivorTest {
 
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).planned())
                 .isInstanceOfSatisfying(
-                        Refusal.class,
-                        refusal -> assertThat(refusal.text())
-                                .contains("its database is damaged"));
+                        Refusal.class, refusal -> assertThat(refusal.text()).contains("its database is damaged"));
         assertThat(Findings.in(scene.state()).getFirst().commands()).containsExactly("restore cluster from latest");
     }
 }

@@ -242,7 +242,7 @@ class RecoverTroubleTest {
             told = bot.told();
             bot.runs(last.replaceAll("(?s).*`(add member \\w+ at 10.0.1.2)`.*", "$1"));
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 voters, 2 healthy");
- assertThat(bot.answer("bob", "health")).contains("A plan of mine has left 10.0.1.3 out of the cluster.");
+            assertThat(bot.answer("bob", "health")).contains("A plan of mine has left 10.0.1.3 out of the cluster.");
         }
     }
 

@@ -209,9 +209,17 @@ class EngineTest {
             bot.dieAndReturn();
             assertThat(bot.refusal("alice", ASK)).contains(ownWay);
             assertThat(bot.refusal("alice", "remove member 10.0.1.2")).contains(ownWay);
-            assertThat(bot.refusal("alice", "restore cluster from latest").lines().findFirst().orElseThrow()).contains(restore)
+            assertThat(bot.refusal("alice", "restore cluster from latest")
+                            .lines()
+                            .findFirst()
+                            .orElseThrow())
+                    .contains(restore)
                     .doesNotContain(ownWay);
-            assertThat(bot.refusal("alice", "restart member 10.0.1.2").lines().findFirst().orElseThrow()).doesNotContain(ownWay);
+            assertThat(bot.refusal("alice", "restart member 10.0.1.2")
+                            .lines()
+                            .findFirst()
+                            .orElseThrow())
+                    .doesNotContain(ownWay);
             assertThat(bot.reply("alice", "save snapshot")).isInstanceOf(Notice.CardShown.class);
         }
     }

@@ -112,7 +112,8 @@ class SimplerRemediesTest {
                                 .host(3, SceneHost::crashLoops)
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
-                                .host(3, SimplerRemediesTest::unmounted), "is not mounted on 10.0.1.2"),
+                                .host(3, SimplerRemediesTest::unmounted),
+                        "is not mounted on 10.0.1.2"),
                 Refused.no(
                         "the same, recovered",
                         new RecoverCluster(),
@@ -121,7 +122,8 @@ class SimplerRemediesTest {
                                 .host(3, SceneHost::crashLoops)
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
-                                .host(3, SimplerRemediesTest::unmounted), "is not mounted on 10.0.1.2"));
+                                .host(3, SimplerRemediesTest::unmounted),
+                        "is not mounted on 10.0.1.2"));
     }
 
     private static void unmounted(SceneHost host) {

@@ -66,7 +66,8 @@ class ShrinkTroubleTest {
         try (var bot = following(4)) {
             bot.interceptor.before("Disable", () -> bot.cluster.powerOff(2));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("SSH to 10.0.1.2 found no route", "Is 10.0.1.2 coming back?", "`retry ");
+            assertThat(bot.outcome().text())
+                    .contains("SSH to 10.0.1.2 found no route", "Is 10.0.1.2 coming back?", "`retry ");
             assertThat(acts(bot)).isEqualTo("RemoveMember");
             bot.cluster.powerOn(2);
             var told = bot.told();

@@ -80,7 +80,9 @@ record ClusterPage(
                 remarks(view, now),
                 runs.stream().filter(run -> !run.state().over()).toList(),
                 view.advice().first().map(finding -> cures(finding, name)).orElse(List.of()),
-view.findings().stream().limit(MOST_FINDINGS).map(finding -> found(finding.matters() ? finding.withCures(List.of()) : finding, name))
+                view.findings().stream()
+                        .limit(MOST_FINDINGS)
+                        .map(finding -> found(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 History.of(view.past(), now),
@@ -136,7 +138,8 @@ view.findings().stream().limit(MOST_FINDINGS).map(finding -> found(finding.matte
         var words = Words.of(cure.words().replaceFirst(":$", "."));
         return switch (cure) {
             case Cure.Command(_, var command) -> new Advice(words, naming(cluster, command), false);
-            case Cure.ByHand _, Cure.Choice _ -> new Advice(words, "", !cure.lines().isEmpty());
+            case Cure.ByHand _, Cure.Choice _ ->
+                new Advice(words, "", !cure.lines().isEmpty());
         };
     }
 
