@@ -18,7 +18,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
             return new Membership(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
-                .filter(host -> !seen.looksRetired(host))
+                .filter(host -> !seen.looksRetired(host) && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
                 .map(host ->
@@ -26,6 +26,14 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 .filter(known -> !known.members().isEmpty())
                 .findFirst()
                 .orElse(new Membership(List.of(), Optional.empty()));
+    }
+
+    /// Without a record of its ids, nothing says which of two clusters is the later one. Then the one that answers counts.
+    private static boolean isOfThisCluster(Address host, ClusterState seen) {
+        var id = Copy.on(host, seen).flatMap(Copy::cluster);
+        return seen.lineage().current().isPresent()
+                || seen.answered().isEmpty()
+                || seen.answered().stream().anyMatch(view -> id.equals(Optional.of(view.status().clusterId())));
     }
 
     /// Whether the list proves that this member was removed. A list that is behind the member's data proves nothing.
