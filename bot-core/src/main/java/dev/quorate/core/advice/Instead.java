@@ -2,12 +2,12 @@ package dev.quorate.core.advice;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The sentences that say what to do, as a refusal or a cure by hand has them. They are read as a person reads them, so
@@ -23,14 +23,24 @@ record Instead(String text) {
     private static final Pattern ONE_COMMAND = Pattern.compile("(?:[^`.]*\\band ask|Ask) " + COMMAND + "[.:,].*");
     private static final Pattern AGAIN = Pattern.compile("(?:[.,] [Tt]hen|,? and) ask again\\.");
 
-    /// Leaves out each sentence that begins with a refused command. Elsewhere `diagnose` stands in for that command,
-    /// because the sentence has more to say.
+    /// Ends before the first refused command. What follows it goes too, because that may be meant only for those who
+    /// have tried it. Where its sentence begins with work by hand, `diagnose` stands in for the command.
     Instead without(Predicate<String> isRefused) {
-        var kept = SENTENCE_END
-                .splitAsStream(text)
-                .flatMap(sentence -> checked(sentence, isRefused).stream())
-                .collect(Collectors.joining(" "));
-        return new Instead(kept.isEmpty() ? "Ask " + BotCommand.DIAGNOSE + "." : kept);
+        var kept = new ArrayList<String>();
+        for (var sentence : SENTENCE_END.splitAsStream(text).toList()) {
+            var refused = forNow(sentence)
+                    .filter(found -> isRefused.test(found.group(1)))
+                    .findFirst();
+            if (refused.isPresent()) {
+                var before = sentence.substring(0, refused.get().start());
+                if (before.endsWith(" and ask ") || before.contains("\n")) {
+                    kept.add(before + BotCommand.DIAGNOSE + ".");
+                }
+                break;
+            }
+            kept.add(sentence);
+        }
+        return new Instead(kept.isEmpty() ? "Ask " + BotCommand.DIAGNOSE + "." : String.join(" ", kept));
     }
 
     /// What stands in backticks and is not for later. Not all of it need be a command of the chat.
@@ -47,18 +57,6 @@ record Instead(String text) {
                 .results()
                 .filter(found ->
                         !LATER.matcher(sentence).region(0, found.start()).find());
-    }
-
-    private static Optional<String> checked(String sentence, Predicate<String> isRefused) {
-        var first =
-                forNow(sentence).filter(found -> isRefused.test(found.group(1))).findFirst();
-        if (first.isEmpty()) {
-            return Optional.of(sentence);
-        }
-        var before = sentence.substring(0, first.get().start());
-        return before.endsWith(" and ask ") || before.contains("\n")
-                ? Optional.of(before + BotCommand.DIAGNOSE + ".")
-                : Optional.empty();
     }
 
     /// Whether it says nothing but to ask for the diagnosis.

@@ -186,7 +186,11 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         forgetful.host() + " would vote with "
                                 + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
                                 + unread.getFirst() + " may hold the newest.",
-                        "Run `" + seen.unit(forgetful.host()).map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "` on " + forgetful.host() + ", then ask " + BotCommand.start(start.host()) + "."));
+                        "Run `"
+                                + seen.unit(forgetful.host())
+                                        .map(HostView.UnitFacts::stopCommand)
+                                        .orElse("systemctl stop etcd")
+                                + "` on " + forgetful.host() + ", then ask " + BotCommand.start(start.host()) + "."));
     }
 
     /// Members that began empty may have written more since than this host ever had.

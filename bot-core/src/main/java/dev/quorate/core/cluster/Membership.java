@@ -28,19 +28,25 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 .orElse(new Membership(List.of(), Optional.empty()));
     }
 
-    /// Without a record of its ids, nothing says which of two clusters is the later one. Then the one that answers counts.
+    /// A disk of another cluster has another list. Without a record of its ids, the cluster that answers counts.
     private static boolean isOfThisCluster(Address host, ClusterState seen) {
         var id = Copy.on(host, seen).flatMap(Copy::cluster);
         return seen.lineage().current().isPresent()
-                || seen.answered().isEmpty()
-                || seen.answered().stream().anyMatch(view -> id.equals(Optional.of(view.status().clusterId())));
+                ? id.filter(seen.lineage()::knows).isPresent()
+                : seen.answered().isEmpty()
+                        || seen.answered().stream()
+                                .anyMatch(view ->
+                                        id.equals(Optional.of(view.status().clusterId())));
     }
 
-    /// Whether the list proves that this member was removed. A list that is behind the member's data proves nothing.
+    /// Whether the list proves that this member was removed. A list that is behind the member's data, or that of a
+    /// stranger, proves nothing.
     boolean lacks(MemberId member, Optional<Copy> data) {
         return !members.isEmpty()
                 && members.stream().noneMatch(listed -> listed.id().equals(member))
-                && source.filter(list -> data.filter(list::lacksCommittedOf).isPresent())
+                && source.filter(list -> data.filter(own -> list.lacksCommittedOf(own)
+                                        || !(own.cluster().equals(list.cluster()) || own.isOutdatedBy(list)))
+                                .isPresent())
                         .isEmpty();
     }
 

@@ -43,7 +43,10 @@ record DataCures(ExaminedHost host) {
                         .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
                                 + " that is settled.")
                         .curedBy(keepStopped("Keep etcd stopped on " + host.address() + ", and keep its files."))
-                : finding.meaning("The healthy members have the cluster's data, so a replacement loses nothing.")
+                : finding.meaning((copies.lost().isPresent()
+                                        ? "This host has nothing that the others lack"
+                                        : "The healthy members have the cluster's data")
+                                + ", so a replacement loses nothing.")
                         .curedBy(new Cure.Command(
                                 "Replace the member. It gets its data from the others.",
                                 BotCommand.replace(host.address())));

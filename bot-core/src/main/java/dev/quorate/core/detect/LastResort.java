@@ -38,12 +38,17 @@ public record LastResort(ClusterState seen) {
     /// Returns the host with the furthest data. A recovery is refused while any host has more, also one whose log is
     /// damaged. Data that could not be read comes last, and among equals a voter comes first.
     public Optional<Address> survivor() {
+        return survivors().stream().findFirst();
+    }
+
+    /// The furthest first.
+    List<Address> survivors() {
         var away = away();
         var hosts = Stream.concat(seen.voterHosts().stream().sorted(), seen.addresses().stream())
                 .distinct()
                 .filter(host -> !seen.isRetired(host) && !away.contains(host) && mayHaveData(host))
                 .toList();
-        return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream().findFirst();
+        return Copy.furthestFirst(hosts, host -> Copy.on(host, seen));
     }
 
     private boolean mayHaveData(Address host) {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
@@ -53,6 +54,9 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
             "Quorate cannot reach the client ports.",
             "Stop nothing. Repair the way to the client ports.");
 
+    private static final String MOVED_DATA =
+            "If somebody has changed the data-dir, the data may lie at the old place: search each host with `find /"
+                    + " -path '*/member/snap/db' -not -path '/proc/*'`.";
     private static final String EFFECT = "Reads and writes fail.";
 
     Optional<Finding> finding() {
@@ -188,29 +192,51 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     private List<Cure> rebuilding() {
         var resort = new LastResort(seen);
-        var survivor = resort.survivor()
-                .filter(host -> found.stream().noneMatch(one -> one.isOn(host) && DamagedData.barsRecovery(one)));
+        var survivor =
+                resort.survivors().stream().filter(host -> !isDamaged(host)).findFirst();
         var snapshot = resort.snapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty()) {
-            return List.of(new Cure.Command(
+            var inTheWay =
+                    resort.survivors().stream().takeWhile(this::isDamaged).flatMap(host -> settingAside(host).stream());
+            var recovery = new Cure.Command(
                     "Rebuild the cluster from " + survivor.get()
-                            + ", which has the newest data that I could read. Writes that never reached it will be"
-                            + " lost.",
-                    resort.recovery(survivor.get())));
+                            + ", which has the newest intact data that I could read. Writes that never reached it will"
+                            + " be lost.",
+                    resort.recovery(survivor.get()));
+            return Stream.concat(inTheWay, Stream.of(recovery)).toList();
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
-                        "Restore the snapshot of " + Utc.day(one.at())
+                        (survivor.isEmpty() ? MOVED_DATA + " Otherwise restore" : "Restore") + " the snapshot of "
+                                + Utc.day(one.at())
                                 + ". Writes since then will be lost, and what is on the hosts is set aside.",
                         resort.restore(one)))
-                .orElseGet(() -> new Cure.ByHand(
-                        "I have no snapshot of this cluster. Delete nothing. If a data-dir was changed, the data may"
-                                + " lie at the old place, which this finds on each host. Otherwise restore a backup of"
-                                + " your own with `etcdutl snapshot restore`.",
-                        "find / -path '*/member/snap/db' -not -path '/proc/*'"));
+                .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA
+                        + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
         return Stream.concat(salvage, Stream.of(restore)).toList();
+    }
+
+    private boolean isDamaged(Address host) {
+        return found.stream().anyMatch(one -> one.isOn(host) && DamagedData.barsRecovery(one));
+    }
+
+    /// A recovery is refused while another host has more, even in files from which etcd cannot start.
+    private Optional<Cure> settingAside(Address host) {
+        return seen.unit(host)
+                .flatMap(unit -> seen.facts(host)
+                        .flatMap(HostView.Facts::data)
+                        .map(data -> new Cure.ByHand(
+                                "The damaged data on " + host + " may go further, but etcd cannot start from it. On "
+                                        + host + ", set it aside. This deletes nothing.",
+                                unit.stopCommand(),
+                                new HostFocus(
+                                                host,
+                                                unit.name(),
+                                                data.path(),
+                                                unit.walDirectory().orElse(""))
+                                        .moveAside("damaged"))));
     }
 
     private List<Clue> copies() {

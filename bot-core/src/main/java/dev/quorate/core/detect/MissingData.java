@@ -117,8 +117,9 @@ final class MissingData implements Detector {
                 .snapshotsAheadOf(Copy.of(copies.cluster(), seen)).stream()
                         .limit(1)
                         .<Cure>map(snapshot -> new Cure.Command(
-                                "Unless somebody went back on purpose, restore that snapshot. What clients wrote since"
-                                        + " the loss is set aside.",
+                                "Unless somebody went back on purpose, restore " + snapshot.fileName()
+                                        + ". It lacks the writes after revision " + snapshot.revision()
+                                        + ", and what clients have written since the loss is set aside.",
                                 new LastResort(seen).restore(snapshot)))
                         .toList();
         var away = seen.voterHosts().stream()

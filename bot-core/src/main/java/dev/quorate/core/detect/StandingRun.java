@@ -92,10 +92,10 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
         return switch (run.state()) {
             case HALTED_AGAIN ->
                 List.of(
-                        abort("Another try has failed too. End the plan."),
+                        abort("A retry has not helped. Abort the plan."),
                         goOn("If you have cured the cause since, try that step again instead."));
-            case STOPPED -> List.of(goOn("Let the plan finish."), abort("Or undo the plan."));
-            case HALTED, STUCK, RUNNING, WAITING -> List.of(goOn("Try that step again."), abort("Or undo the plan."));
+            case STOPPED -> List.of(goOn("Let the plan finish."), abort("Or abort the plan."));
+            case HALTED, STUCK, RUNNING, WAITING -> List.of(goOn("Try that step again."), abort("Or abort the plan."));
         };
     }
 

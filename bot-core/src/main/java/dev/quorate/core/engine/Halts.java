@@ -59,7 +59,7 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked
     /// again for each step that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
-    private static boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
+    private boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
         var plan = progress.request().plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
@@ -72,8 +72,19 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                                 (host.filter(at -> seen.facts(at).isEmpty()).isPresent()
                                                 && skipped.effects().host().equals(host))
                                         || (!canSpareMember
+                                                && wasRefusedUntried()
                                                 && step.risk() != Risk.DISASTER
                                                 && skipped.risk() != Risk.DISASTER));
+    }
+
+    /// Whether a guard has refused the step, and not its host or etcd.
+    private boolean wasRefusedUntried() {
+        return ledger.journal().entries(run).reversed().stream()
+                .map(Entry::event)
+                .takeWhile(event -> !(event instanceof RunEvent.Verified
+                        || event instanceof RunEvent.Skipped
+                        || event instanceof RunEvent.AbortAsked))
+                .noneMatch(RunEvent.Intended.class::isInstance);
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)

@@ -61,11 +61,13 @@ final class OpenRuns {
         if (!retryCanWork) {
             return OpenRun.State.STUCK;
         }
-        var wasRetried = ledger.journal().entries(run.run()).reversed().stream()
-                .map(Entry::event)
-                .takeWhile(event -> !(event instanceof RunEvent.Verified verified)
-                        || verified.mark().isBack())
-                .anyMatch(RunEvent.RetryAsked.class::isInstance);
+        var events =
+                ledger.journal().entries(run.run()).stream().map(Entry::event).toList();
+        // An undo is one try as a whole, since what stops one of its steps mostly stops the next.
+        var sinceProgress = run.mark().isBack()
+                ? events.stream().dropWhile(event -> !(event instanceof RunEvent.AbortAsked))
+                : events.reversed().stream().takeWhile(event -> !(event instanceof RunEvent.Verified));
+        var wasRetried = sinceProgress.anyMatch(RunEvent.RetryAsked.class::isInstance);
         return wasRetried ? OpenRun.State.HALTED_AGAIN : OpenRun.State.HALTED;
     }
 }

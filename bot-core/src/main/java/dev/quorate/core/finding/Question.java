@@ -24,6 +24,13 @@ public interface Question {
     /// `planner` is for an answer that advises.
     Report answer(Optional<Target> member, ClusterState seen, Planner planner);
 
+    /// @deprecated Pass a planner. Without one, the commands in the answer are not checked.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    default Report answer(Optional<Target> member, ClusterState seen) {
+        return answer(member, seen, Planner.NONE);
+    }
+
     /// Whether the answer is only for the person who asks, who must be listed in the configuration.
     default boolean isConfidential() {
         return false;

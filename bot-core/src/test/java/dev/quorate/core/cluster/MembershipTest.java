@@ -52,6 +52,21 @@ class MembershipTest {
     }
 
     @Test
+    void a_disk_of_another_cluster_does_not_say_who_the_members_are() {
+        var stranger = new MemberId(77);
+        var scene = storing(List.of(entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")))
+                .host(4, host -> {
+                    host.wal = Optional.of(new HostView.WalIdentity(stranger, new ClusterId(99)));
+                    host.database = Optional.of(new DatabaseEnd(9000, 9100)
+                            .withMembers(List.of(new StoredMembers.One(stranger, false, "http://10.0.1.4:2380"))));
+                });
+
+        assertThat(scene.state().with(Lineage.of(Scene.CLUSTER)).lastMemberList())
+                .map(Member::id)
+                .containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
+    }
+
+    @Test
     void the_list_of_a_restored_snapshot_is_not_the_new_cluster_s() {
         var scene = storing(List.of(new StoredMembers.One(new MemberId(77), false, "http://10.0.1.1:2380")));
 

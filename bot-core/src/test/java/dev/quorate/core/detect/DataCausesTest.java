@@ -8,6 +8,7 @@ import static dev.quorate.core.detect.BrokenHost.fatal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine.Source;
@@ -16,6 +17,7 @@ import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.FindingText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +109,28 @@ final class DataCausesTest {
         var finding =
                 new BrokenHost(scene, 1).where(host -> host.damaged = true).finding("wal-damaged");
         assertThat(commands(finding)).containsExactly("cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged");
+    }
+
+    @Test
+    void intact_data_is_recovered_from_although_a_damaged_copy_goes_further() {
+        var scene = Scene.of(3)
+                .silent(1)
+                .silent(2)
+                .silent(3)
+                .snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        scene.host(1, host -> {
+                    host.crashLoops();
+                    host.damaged = true;
+                    host.database = Optional.of(new DatabaseEnd(90, 99));
+                })
+                .host(2, SceneHost::crashLoops)
+                .host(2, SceneHost::wiped)
+                .host(3, SceneHost::crashLoops)
+                .host(3, host -> host.holds(80, 89, Shared.UNKNOWN));
+
+        assertThat(FindingText.advice(Findings.in(scene.state()).getFirst()))
+                .containsSubsequence("On 10.0.1.1, set it aside", "member.", "`recover cluster from 10.0.1.3`")
+                .doesNotContain("restore");
     }
 
     @Test

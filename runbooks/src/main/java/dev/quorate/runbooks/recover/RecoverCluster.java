@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
@@ -137,7 +138,9 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    "Ask " + BotCommand.recover(best.place().address()) + ".");
+                    "Ask "
+                            + new LastResort(cluster.seen())
+                                    .recovery(best.place().address()) + ".");
         }
         if (chosen.isEmpty()) {
             return refusals.no(
@@ -150,8 +153,9 @@ public final class RecoverCluster implements Runbook {
                                             survivors.stream()
                                                     .map(Survivor::holds)
                                                     .toList()) + ". Ask "
-                                    + BotCommand.recover(
-                                            survivors.getFirst().place().address()) + ".");
+                                    + new LastResort(cluster.seen())
+                                            .recovery(
+                                                    survivors.getFirst().place().address()) + ".");
         }
         if (survivors.size() == 1
                 && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
@@ -215,7 +219,9 @@ public final class RecoverCluster implements Runbook {
                         more.place().address() + " holds more than "
                                 + chosen.place().address() + ": " + more.amount() + ", against " + chosen.amount()
                                 + ".",
-                        "Ask " + BotCommand.recover(more.place().address()) + ". If its data turns out to be"
+                        "Ask "
+                                + new LastResort(cluster.seen())
+                                        .recovery(more.place().address()) + ". If its data turns out to be"
                                 + " unusable, rename its `member` directory, keep it, and ask again."))
                 .orElseGet(() -> new LoneStart(ask, cluster, refusals, chosen).plan());
     }

@@ -2,6 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
@@ -117,7 +119,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         remarks.addAll(anew.remarks(genesis));
         alarms(anew.places()).forEach(remarks::add);
         cluster.survivors().stream()
-                .filter(one -> !one.isEmpty() && serving().isEmpty())
+                .filter(one -> !one.isEmpty() && !isHeldByQuorum(one))
                 .map(this::givenUp)
                 .forEach(remarks::add);
         remarks.addAll(anew.bootWarnings());
@@ -126,6 +128,14 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
+    }
+
+    /// Whether the serving cluster is known to have all of this member's data, so that the card's figures include it.
+    private boolean isHeldByQuorum(Survivor one) {
+        var seen = cluster.seen();
+        return seen.health() instanceof ClusterHealth.Clear health
+                && (health.member(one.log().member()).filter(health::healthy).isPresent()
+                        || new Copies(seen, health).standing(one.place().address()) instanceof Copies.Covered);
     }
 
     private String givenUp(Survivor one) {

@@ -178,6 +178,22 @@ class NextStepTest {
         }
     }
 
+    @Test
+    void a_recovery_from_the_lesser_copy_is_answered_with_the_whole_command_for_the_better_one()
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.kill(1);
+            bot.cluster.write();
+            List.of(3, 4, 5).forEach(bot.cluster::powerOff);
+            bot.cluster.kill(2);
+
+            assertThat(bot.refusal("alice", "recover cluster from 10.0.1.1 lost 10.0.1.3,10.0.1.4,10.0.1.5" + WHY))
+                    .contains(
+                            "10.0.1.2 holds more than 10.0.1.1",
+                            "Ask `recover cluster from 10.0.1.2 lost 10.0.1.3,10.0.1.4,10.0.1.5`.");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(BotCommand.Verb.class)
     void the_grammar_understands_each_command_that_can_be_advised(BotCommand.Verb verb) {
