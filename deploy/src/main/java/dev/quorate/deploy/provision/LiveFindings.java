@@ -1,6 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
@@ -96,8 +97,11 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
             return List.of(CheckLine.warn(
                     unit.label() + ": " + at + " is not a member of " + cluster.name()
                             + " yet; etcd exits if it starts before it is added",
-                    "say `add member " + settings.value("name").orElse("NAME") + " at "
-                            + addresses(ownUrls()).iterator().next() + "`, which adds and starts it"));
+                    "say "
+                            + BotCommand.add(
+                                    settings.value("name").orElse("NAME"),
+                                    ownUrls().iterator().next().address())
+                            + ", which adds and starts it"));
         }
         return List.of(place(clear, own.get(), at));
     }
@@ -115,7 +119,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         return other.map(name -> CheckLine.fail(
                         unit.label() + ": the address of " + name + " is that of " + who + ", which is called "
                                 + own.name(),
-                        "give the new host an address of its own, or say `replace member " + own.where() + "`"))
+                        "give the new host an address of its own, or say " + BotCommand.replace(own.address())))
                 .orElseGet(() -> CheckLine.ok(unit.label() + ": is " + who + " in a cluster of "
                         + clear.members().size() + "; a member with data ignores its initial-cluster settings"));
     }

@@ -111,12 +111,12 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
     /// A lone start disables only some hosts. Here each is disabled before it is masked, because all get an empty data
     /// directory, on which a boot could bootstrap an empty cluster.
     private List<Step> disablingEach(Step step) {
-        if (step.action() instanceof Action.Disable) {
+        if (cluster.places().stream().anyMatch(place -> step.equals(HostSteps.disable(place, Risk.DISASTER)))) {
             return List.of();
         }
         return cluster.places().stream()
-                .filter(place -> step.action() instanceof Action.Fence(var host, _)
-                        && host.equals(place.address())
+                .filter(place -> step.effects().stops()
+                        && step.effects().host().equals(Optional.of(place.address()))
                         && place.unit().startsAtBoot())
                 .findFirst()
                 .map(place -> List.of(HostSteps.disable(place, Risk.DISASTER), step))

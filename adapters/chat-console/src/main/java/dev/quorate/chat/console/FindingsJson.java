@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -26,16 +27,23 @@ public final class FindingsJson {
                             .put("at", clue.at().toString())
                             .put("text", clue.text())
                             .put("quoted", clue.quoted()));
-            var cures = one.putArray("cures");
-            for (var cure : finding.plainCures()) {
-                var lines = cures.addObject()
-                        .put("kind", cure instanceof Cure.Command ? "command" : "by-hand")
-                        .put("text", cure.words())
-                        .putArray("lines");
-                cure.lines().forEach(lines::add);
-            }
+            add(one.putArray("cures"), finding.cures());
         }
         return line;
+    }
+
+    /// A question is work for a person. Its commands stand below it, so that no script takes one for the cure.
+    private static void add(ArrayNode all, List<Cure> cures) {
+        for (var cure : cures) {
+            var one = all.addObject()
+                    .put("kind", cure instanceof Cure.Command ? "command" : "by-hand")
+                    .put("text", cure.words());
+            cure.lines().forEach(one.putArray("lines")::add);
+            if (cure instanceof Cure.Choice(_, var yes, var no)) {
+                add(one.putArray("yes"), yes);
+                add(one.putArray("no"), no);
+            }
+        }
     }
 
     /// Adds the findings of a report, its attached file, and whether a second report follows.
