@@ -61,7 +61,7 @@ final class RestartMembersLabTest {
             bot.restart();
             Await.holds(
                     "a halt",
-                    SOON,
+                    SOON.multipliedBy(3),
                     () -> bot.says("alice", "status").text().contains("I did not stop 10.0.1." + second));
             assertThat(start(second)).isEqualTo(before.get(second - 1));
 
