@@ -13,6 +13,7 @@ import dev.quorate.runbooks.cure.MountDisk;
 import dev.quorate.runbooks.cure.MoveLeader;
 import dev.quorate.runbooks.cure.StartMember;
 import dev.quorate.runbooks.grow.AddMember;
+import dev.quorate.runbooks.grow.AddMembers;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
 import dev.quorate.runbooks.move.MoveMember;
@@ -32,6 +33,7 @@ public final class Runbooks {
                 new ReplaceMember(),
                 new ReplaceMembers(),
                 new AddMember(),
+                new AddMembers(),
                 new PromoteMember(),
                 new PromoteProxy(),
                 new RemoveMember(),

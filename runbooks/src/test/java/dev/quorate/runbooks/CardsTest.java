@@ -62,6 +62,7 @@ class CardsTest {
                 FIVE,
                 cluster -> List.of(2, 4).forEach(cluster::wipe),
                 "replace members 10.0.1.2,10.0.1.4");
+        asked("two hosts join", new Size(3, 0, 2), _ -> {}, "add members 10.0.1.4,10.0.1.5");
         for (var story : List.of(Story.ADD_MEMBER, Story.PROMOTE_PROXY, Story.REMOVE_FOLLOWER, Story.MOVE_FOLLOWER)) {
             asked(story);
         }

@@ -13,10 +13,14 @@ import dev.quorate.core.port.LogRead.Read;
 import dev.quorate.core.redaction.Redaction;
 import java.util.Locale;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Finds where a stopped member's log ends and how far its database goes. The last log file is enough, except just
 /// after etcd has started a new file: then the last two are read.
 final class Logs {
+    private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
+
     /// Exit statuses of `timeout`.
     private static final int OUT_OF_TIME = 124;
 
@@ -165,6 +169,7 @@ final class Logs {
     }
 
     private static Settled notRead(String why) {
+        LOG.info("a write-ahead log was not read: {}", why);
         return new Settled(new NotRead(why));
     }
 }

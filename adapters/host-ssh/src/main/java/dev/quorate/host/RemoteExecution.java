@@ -140,8 +140,18 @@ final class RemoteExecution {
         }
     }
 
+    boolean uses(SSHClient client) {
+        return client.equals(connection);
+    }
+
+    /// An action is cut off at once, so that it cannot start late. A read that is late harms nobody, and must not end
+    /// the other commands on its connection.
     private void disconnect() {
-        link.drop(connection);
+        if (command.script().changes()) {
+            link.drop(connection);
+        } else {
+            link.retire(connection);
+        }
     }
 
     private Answer outOfTime() {

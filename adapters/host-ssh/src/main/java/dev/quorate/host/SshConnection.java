@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,6 +32,8 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
     private final Semaphore channels = new Semaphore(MOST_CHANNELS, true);
     private final ReentrantLock dialing = new ReentrantLock();
     private final AtomicReference<@Nullable SSHClient> client = new AtomicReference<>();
+    private final Set<RemoteExecution> running = ConcurrentHashMap.newKeySet();
+    private final Set<SSHClient> retired = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private final IdleConnections idle;
@@ -66,9 +69,13 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
                     MOST_CHANNELS + " commands of ours already run there and none ended in time",
                     "Wait for them, or see why the host is so slow.");
         }
+        var execution = new RemoteExecution(this, command, sip, sending);
+        running.add(execution);
         try {
-            return blamed(new RemoteExecution(this, command, sip, sending).within(deadline));
+            return blamed(execution.within(deadline));
         } finally {
+            running.remove(execution);
+            dropUnused();
             leave();
         }
     }
@@ -168,10 +175,26 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
         }
     }
 
+    /// Starts nothing more on this connection, and discards it when the commands that use it have ended.
+    void retire(@Nullable SSHClient doubtful) {
+        if (doubtful != null) {
+            client.compareAndSet(doubtful, null);
+            retired.add(doubtful);
+            dropUnused();
+        }
+    }
+
+    private void dropUnused() {
+        retired.stream()
+                .filter(old -> running.stream().noneMatch(execution -> execution.uses(old)))
+                .forEach(this::drop);
+    }
+
     /// Discards a connection, even one that is still being established.
     void drop(@Nullable SSHClient broken) {
         if (broken != null) {
             client.compareAndSet(broken, null);
+            retired.remove(broken);
             Dialer.disconnect(broken);
         }
     }
@@ -180,5 +203,6 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
     public void close() {
         closed = true;
         drop(client.get());
+        retired.forEach(this::drop);
     }
 }

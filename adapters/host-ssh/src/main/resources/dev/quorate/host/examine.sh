@@ -126,6 +126,15 @@ disk() { # DIRECTORY
   [ $(($3 * 10)) -ge "$2" ] || say largest-on "${mount%% *}" largest "$(largest "$near" "${mount%% *}")"
 }
 
+# The log's directory in the data directory from which etcd last served, if that was another one and the log is still there.
+left_behind() { # DIRECTORY; reads etcd's log, the newest line first
+  former=$(sed -n '/ready to serve client requests/,$ { s/.*\("data-dir":"\|data dir = \)\(\/[^" ]*\).*/\2/p; T; q; }')
+  former=${former%/}
+  [ -z "$former" ] || [ "$(briefly 0.5 readlink -m -- "$former")" = "$(briefly 0.5 readlink -m -- "$1")" ] ||
+    ! briefly 0.5 ls -- "$former/member/wal" | grep -q '\.wal$' ||
+    say files "$(briefly 0.5 stat -L -c '%s %n' -- "$former/member/wal")"
+}
+
 now=$(date +%s)
 say '' '' clock "$now"
 logs
@@ -148,3 +157,7 @@ known=none wal=${QUORATE_WAL:-$directory/member/wal}
 disk "$directory"
 [ -z "${QUORATE_WAL:-}" ] || disk "$wal"
 say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"
+# A container's paths are not the host's, and a member that listens has found its data.
+[ -z "$unit" ] || [ "$unit" = kubelet.service ] || [ -n "$container$listeners" ] ||
+  briefly 0.5 journalctl --quiet --no-pager --all --output=cat --unit="$unit" --reverse \
+    --grep='ready to serve client requests|starting an etcd server|data dir = ' | left_behind "$directory"

@@ -78,6 +78,29 @@ final class ExamTest {
     }
 
     @Test
+    void a_log_is_left_behind_only_in_the_directory_from_which_etcd_last_served() throws Exception {
+        var former = temporary.resolve("former");
+        var present = Files.createDirectory(temporary.resolve("present"));
+        var wal = Files.createDirectories(former.resolve("member/wal"));
+        var ready = "ready to serve client requests\n";
+        var failed = "{\"msg\":\"starting an etcd server\",\"data-dir\":\"" + present + "\"}\n";
+        var served = ready + "etcdserver: data dir = " + former + "/\n";
+        assertThat(leftBehind(present, failed + served)).isEmpty();
+
+        Files.createFile(wal.resolve("0-0.wal"));
+        assertThat(leftBehind(present, failed + served)).containsExactly(wal.toString());
+        assertThat(leftBehind(present, failed + ready + failed + served)).isEmpty();
+        assertThat(leftBehind(former, served)).isEmpty();
+    }
+
+    private List<String> leftBehind(Path directory, String newestFirst) throws IOException {
+        var log = Files.writeString(temporary.resolve("log"), newestFirst);
+        var out = run("left_behind " + directory + " < " + log);
+        return new ExamReading(Report.read(out), new Redaction())
+                .exam(Map.of()).files().stream().map(HostExam.SizedFile::path).toList();
+    }
+
+    @Test
     void connections_and_the_times_of_files_are_read() {
         var exam = exam(
                 "clock",

@@ -402,6 +402,32 @@ final class SshHostsTest {
     }
 
     @Test
+    void a_look_that_times_out_does_not_cut_off_the_action_beside_it() throws Exception {
+        var begun = new CountDownLatch(1);
+        var looked = new CountDownLatch(1);
+        var ended = new CountDownLatch(1);
+        host.behave(shell -> {
+            if (shell.line().contains(Script.READY.text())) {
+                shell.channel().getSession().addCloseFutureListener(_ -> ended.countDown());
+                shell.say("begun\n");
+                begun.countDown();
+                wait(looked);
+                shell.say("done\n");
+                shell.exit(0);
+            }
+        });
+        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), LONG));
+        Thread.ofVirtual().start(fence);
+        wait(begun);
+        assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        looked.countDown();
+        assertThat(fence.get()).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(ended.await(LONG.toSeconds(), TimeUnit.SECONDS))
+                .as("the connection with the hanging look is closed afterwards")
+                .isTrue();
+    }
+
+    @Test
     void a_connection_lost_in_the_middle_is_unknown() {
         host.behave(shell -> {
             shell.say("begun\n");

@@ -74,8 +74,8 @@ public final class Advisor {
                 .filter(summary -> !refusal.why().contains(summary))
                 .map(summary -> summary + "\n")
                 .orElse("");
-        return new Refusal(
-                refusal.what(), refusal.why(), (instead.onlyRefers() ? "" : instead.text() + "\n") + cause + step);
+        var own = instead.onlyRefers() ? String.join(" ", instead.warnings()) : instead.text();
+        return new Refusal(refusal.what(), refusal.why(), (own.isEmpty() ? "" : own + "\n") + cause + step);
     }
 
     /// A command that follows work by hand stays: no look from before that work can judge it.
@@ -113,7 +113,7 @@ public final class Advisor {
                         .filter(command -> planned(command).isPresent())
                         .toList();
         if (!plans.isEmpty() && plans.stream().allMatch(this::isRefused) && followed.add(refused.command())) {
-            return needs(refused.replacedBy(refusal.why(), plans.getFirst()), followed);
+            return needs(refused.replacedBy(withWarnings(refusal), plans.getFirst()), followed);
         }
         var instead = new Instead(refusal.instead()).without(this::isRefused);
         if (instead.onlyRefers()) {
@@ -121,12 +121,16 @@ public final class Advisor {
         }
         return instead.soleCommand()
                 .filter(command -> planned(command).isPresent())
-                .<List<Cure>>map(command -> List.of(refused.replacedBy(refusal.why(), command)))
+                .<List<Cure>>map(command -> List.of(refused.replacedBy(withWarnings(refusal), command)))
                 .orElseGet(() -> instead.asksAgain()
                         ? List.of(
                                 new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()),
                                 refused.afterwards())
                         : List.of(new Cure.ByHand(refusal.why() + " " + instead.text())));
+    }
+
+    private static String withWarnings(Refusal refusal) {
+        return (refusal.why() + " " + String.join(" ", new Instead(refusal.instead()).warnings())).strip();
     }
 
     private Optional<Refusal> refusalOf(Cure cure) {

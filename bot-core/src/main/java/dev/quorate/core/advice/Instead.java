@@ -21,13 +21,17 @@ record Instead(String text) {
     private static final Pattern REFERENCE =
             Pattern.compile("(?:Ask again\\. .*|.*\\b[Aa]sk `(?:diagnose|health)[^`]*`[^`.]*\\.)");
     private static final Pattern ONE_COMMAND = Pattern.compile("(?:[^`.]*\\band ask|Ask) " + COMMAND + "[.:,].*");
+    private static final Pattern WARNING = Pattern.compile("^(?:Keep|Do not|Never|Delete nothing)\\b");
+    private static final Pattern AND_ASK = Pattern.compile(",? and ask `.*");
     private static final Pattern AGAIN = Pattern.compile("(?:[.,] [Tt]hen|,? and) ask again\\.");
 
-    /// Ends before the first refused command. What follows it goes too, because that may be meant only for those who
-    /// have tried it. Where its sentence begins with work by hand, `diagnose` stands in for the command.
+    /// Ends before the first refused command. What follows may be meant only for those who have tried it, so only its
+    /// warnings stay. Where the sentence begins with work by hand, `diagnose` stands in for the command.
     Instead without(Predicate<String> isRefused) {
         var kept = new ArrayList<String>();
-        for (var sentence : SENTENCE_END.splitAsStream(text).toList()) {
+        var sentences = SENTENCE_END.splitAsStream(text).toList();
+        for (var at = 0; at < sentences.size(); at++) {
+            var sentence = sentences.get(at);
             var refused = forNow(sentence)
                     .filter(found -> isRefused.test(found.group(1)))
                     .findFirst();
@@ -36,11 +40,23 @@ record Instead(String text) {
                 if (before.endsWith(" and ask ") || before.contains("\n")) {
                     kept.add(before + BotCommand.DIAGNOSE + ".");
                 }
+                warnings(sentences.stream().skip(at + 1L)).forEach(kept::add);
                 break;
             }
             kept.add(sentence);
         }
         return new Instead(kept.isEmpty() ? "Ask " + BotCommand.DIAGNOSE + "." : String.join(" ", kept));
+    }
+
+    /// What it tells not to do, without the commands that follow.
+    List<String> warnings() {
+        return warnings(SENTENCE_END.splitAsStream(text)).toList();
+    }
+
+    private static Stream<String> warnings(Stream<String> sentences) {
+        return sentences
+                .filter(WARNING.asPredicate())
+                .map(sentence -> AND_ASK.matcher(sentence).replaceFirst("."));
     }
 
     /// What stands in backticks and is not for later. Not all of it need be a command of the chat.
@@ -59,7 +75,7 @@ record Instead(String text) {
                         !LATER.matcher(sentence).region(0, found.start()).find());
     }
 
-    /// Whether it says nothing but to ask for the diagnosis.
+    /// Whether it says nothing to do but to ask for the diagnosis. It may still have warnings.
     boolean onlyRefers() {
         return REFERENCE.matcher(text).matches()
                 && (text.startsWith("Ask ") || text.startsWith("Keep ") || text.startsWith("Bring back the quorum"));

@@ -10,7 +10,9 @@ public record BlockedMember(Member member, boolean certain) {
     /// Needs the members' metrics in the look. A voter that lives and is silent counts as blocked.
     public static List<BlockedMember> in(ClusterState seen, ClusterHealth.Clear health) {
         return health.members().stream()
-                .flatMap(member -> of(seen, member).stream())
+                .flatMap(member -> of(seen, member)
+                        .filter(blocked -> blocked.certain() || !isOfAnotherCluster(seen, health, member))
+                        .stream())
                 .sorted(Comparator.comparing(blocked -> !blocked.certain()))
                 .toList();
     }
@@ -38,6 +40,13 @@ public record BlockedMember(Member member, boolean certain) {
                 && hasPeers(seen, member)
                         .orElseGet(() -> view.map(found -> listens(seen, found)).orElse(true));
         return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
+    }
+
+    private static boolean isOfAnotherCluster(ClusterState seen, ClusterHealth.Clear health, Member member) {
+        return seen.host(member.address())
+                .flatMap(Lineage::logOn)
+                .filter(id -> !id.equals(health.id()))
+                .isPresent();
     }
 
     /// Members may share a host, so the port decides where it can.

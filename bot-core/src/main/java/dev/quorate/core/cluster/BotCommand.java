@@ -14,6 +14,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         REPLACE_MEMBER("replace member", "with"),
         REPLACE_MEMBERS("replace members", "with"),
         ADD_MEMBER("add member", "at"),
+        ADD_MEMBERS("add members"),
         PROMOTE_MEMBER("promote member"),
         PROMOTE_PROXY("promote proxy"),
         REMOVE_MEMBER("remove member"),
@@ -89,6 +90,10 @@ public record BotCommand(Verb verb, String object, String clause) {
                         || clear.members().stream()
                                 .noneMatch(member -> member.name().equals(own) && !member.isAt(host)));
         return add(name.orElse(host.value()), host);
+    }
+
+    public static BotCommand add(List<Address> hosts, ClusterState seen) {
+        return hosts.size() == 1 ? add(hosts.getFirst(), seen) : of(Verb.ADD_MEMBERS, list(hosts));
     }
 
     public static BotCommand promote(Address learner) {

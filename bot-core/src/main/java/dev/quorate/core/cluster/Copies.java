@@ -120,6 +120,34 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 .toList();
     }
 
+    /// Whether the host's own history is the short one of a second cluster with the same id, which hosts with empty
+    /// disks have founded while this one kept its data. Its log has the id of a founder that this cluster has
+    /// since removed, and is younger than a healthy member's.
+    public boolean hasBegunBeside(Address host) {
+
+        return standing(host) instanceof Apart
+                && hasSameId(host)
+                && lost().isEmpty()
+                && data(host)
+                        .flatMap(DataDirectory::wal)
+                        .filter(log -> Lineage.isFounder(log.member(), seen)
+                                && cluster.member(log.member()).isEmpty())
+                        .isPresent()
+                && data(host)
+                        .flatMap(DataDirectory::times)
+                        .filter(times -> !times.isOfACopy())
+                        .flatMap(DataTimes::born)
+                        .filter(born -> creationTimes().stream()
+                                .flatMap(Optional::stream)
+                                .anyMatch(born::isAfter))
+                        .isPresent();
+    }
+
+    /// What to ask about a host with data that the cluster lacks.
+    public BotCommand remedy(Address host) {
+        return hasBegunBeside(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
+    }
+
     /// Returns an earlier sighting of this cluster if its revision was higher, or its id a later one.
     public Optional<Sighting> lost() {
         return seen.before().filter(then -> !then.at().isAfter(seen.at())).filter(new OtherId(seen, cluster)::hasLost);

@@ -202,7 +202,9 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         var isOlder = !others.isEmpty()
                 && !own.copy().isEmpty()
                 && (start.kind() == StartRequest.Kind.REJOIN
-                        || others.stream().anyMatch(other -> other.copy().isAheadOf(own.copy())))
+                        || others.stream()
+                                .anyMatch(other -> !other.copy().isEmpty()
+                                        && (!other.forgot() || other.copy().isAheadOf(own.copy()))))
                 && others.stream()
                         .allMatch(other -> data(other.host())
                                 .flatMap(DataDirectory::times)

@@ -122,11 +122,21 @@ public record Lineage(
 
     /// The cluster that this host would bootstrap if its disk were empty.
     public static Optional<ClusterId> foundedBy(HostView host) {
+        return genesisOf(host).map(Genesis::clusterId);
+    }
+
+    /// Whether a host's static list gives this id. Such a member was not added: it is listed since the cluster began.
+    public static boolean isFounder(MemberId member, ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> genesisOf(host).stream())
+                .anyMatch(genesis -> genesis.memberIds().containsValue(member));
+    }
+
+    private static Optional<Genesis> genesisOf(HostView host) {
         return host.unit()
                 .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER")
                         .flatMap(list -> Genesis.of(
-                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN), founders(list))))
-                .map(Genesis::clusterId);
+                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN), founders(list))));
     }
 
     /// A member with several peer URLs is listed once for each.

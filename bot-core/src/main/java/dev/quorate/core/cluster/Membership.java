@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -14,11 +15,16 @@ import java.util.stream.Stream;
 /// - `source`: the copy that the list is from; empty with a quorum
 record Membership(List<Member> members, Optional<Copy> source) {
     static Membership of(ClusterState seen) {
+        return without(Set.of(), seen);
+    }
+
+    /// Leaves out the lists on these hosts.
+    static Membership without(Set<Address> givenUp, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             return new Membership(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
-                .filter(host -> !seen.looksRetired(host) && isOfThisCluster(host, seen))
+                .filter(host -> !givenUp.contains(host) && !seen.looksRetired(host) && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
                 .map(host ->

@@ -8,9 +8,17 @@ import java.util.Set;
 /// - `where`: such as `step 3 of 15`
 /// - `hosts`: those that it has changed so far
 /// - `abort`: what `abort` would do, in whole sentences
+/// - `started`: those of the hosts on which it has started etcd, and expects it to run
 
 public record OpenRun(
-        String plan, String title, State state, String where, Instant since, Set<Address> hosts, String abort) {
+        String plan,
+        String title,
+        State state,
+        String where,
+        Instant since,
+        Set<Address> hosts,
+        String abort,
+        Set<Address> started) {
 
     public enum State {
         WAITING,
@@ -27,6 +35,12 @@ public record OpenRun(
 
     public OpenRun {
         hosts = Set.copyOf(hosts);
+        started = Set.copyOf(started);
+    }
+
+    public OpenRun(
+            String plan, String title, State state, String where, Instant since, Set<Address> hosts, String abort) {
+        this(plan, title, state, where, since, hosts, abort, Set.of());
     }
 
     public boolean isUnderWay() {

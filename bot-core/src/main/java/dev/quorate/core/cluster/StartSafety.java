@@ -186,10 +186,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         return switch (copies.standing(host())) {
             case Copies.Covered _ -> Optional.empty();
             case Copies.Further _, Copies.Apart _ ->
-                recoverFrom(
-                        host(),
-                        host(),
-                        "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".");
+                unsafe(
+                        "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".",
+                        "Keep etcd stopped on " + host() + ", and ask " + copies.remedy(host()) + ".");
             case Copies.Unsure _ ->
                 unsafe(
                         "I cannot tell whether the cluster has all data of " + host()
@@ -200,7 +199,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private boolean isRemoved(HostView.WalIdentity log) {
-        return Membership.of(seen).lacks(log.member(), Copy.on(host(), seen));
+        return Membership.without(start.givenUp(), seen).lacks(log.member(), Copy.on(host(), seen));
     }
 
     private Address host() {

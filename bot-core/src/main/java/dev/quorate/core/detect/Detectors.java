@@ -81,6 +81,7 @@ public final class Detectors {
                 new ProxiedPeers(),
                 new UnresolvedName(),
                 new BlockedPeerPort(),
+                new MovedData(),
                 new WipedData(),
                 new ForeignData(),
                 new DamagedData(),

@@ -32,6 +32,9 @@ final class DroppedPackets implements Detector {
     private static final Duration MEANWHILE = Duration.ofSeconds(1);
     /// Members probe each other every 5 s.
     private static final Duration BETWEEN_PROBES = Duration.ofSeconds(6);
+    /// TCP retries ever more rarely, so a connection stays stuck long after a partition has ended. While packets are
+    /// dropped, etcd opens new connections, and these get stuck too.
+    private static final Duration RECENTLY = Duration.ofSeconds(20);
     /// A heartbeat has less than 100 bytes.
     private static final int LARGE_ON_AVERAGE = 300;
     /// What ping adds to its payload, with IPv6 and with IPv4.
@@ -68,6 +71,7 @@ final class DroppedPackets implements Detector {
                 .toList();
         return all.stream()
                 .filter(one -> one.timeouts() >= TIMEOUTS
+                        && one.silence().compareTo(RECENTLY) < 0
                         && one.packetsInFlight() > 0
                         && one.bytesInFlight() >= LARGE_ON_AVERAGE * one.packetsInFlight())
                 .filter(one -> all.stream()

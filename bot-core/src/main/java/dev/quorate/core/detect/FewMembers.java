@@ -26,7 +26,7 @@ final class FewMembers implements Detector {
             Severity.WARNING,
             "The cluster is healthy, but has fewer members than it should.",
             "A recovery was not finished, or members were removed.",
-            "`add member NAME at ADDRESS`.");
+            "`add member NAME at ADDRESS`, or `add members X,Y`.");
 
     @Override
     public List<Code> codes() {
@@ -72,13 +72,18 @@ final class FewMembers implements Detector {
                 .orElse(new Cure.ByHand(
                         "Prepare other hosts and add them, or take those that have left out of `endpoints` in"
                                 + " my configuration."));
-        return List.of(outside.stream()
-                .filter(host -> seen.unit(host).isPresent())
-                .findFirst()
-                .map(host -> adding("Bring the others back, one at a time:", host, seen))
-                .orElseGet(() -> away.isEmpty()
-                        ? otherwise
-                        : new Cure.Choice(GoneHost.question(away), GoneHost.bringingBack(away), List.of(otherwise))));
+        var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
+        if (ready.isEmpty()) {
+            return List.of(
+                    away.isEmpty()
+                            ? otherwise
+                            : new Cure.Choice(
+                                    GoneHost.question(away), GoneHost.bringingBack(away), List.of(otherwise)));
+        }
+        var words = ready.size() == 1
+                ? "Bring " + ready.getFirst() + " back:"
+                : "Bring the others back. They join one at a time:";
+        return List.of(new Cure.Command(words, BotCommand.add(ready, seen)));
     }
 
     private static Cure adding(String words, Address host, ClusterState seen) {

@@ -102,7 +102,7 @@ public final class Findings {
     /// host or with the bot still counts, since it may be why the run has halted.
     private static List<Finding> beside(OpenRun run, List<Finding> found, ClusterState seen) {
         var causes = found.stream()
-                .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding))
+                .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding, seen))
                 .toList();
         return causes.stream()
                 .map(finding -> finding.withCures(
@@ -149,14 +149,22 @@ public final class Findings {
                 : Optional.empty();
     }
 
-    private static boolean isExplainedBy(OpenRun run, Finding finding) {
+    private static boolean isExplainedBy(OpenRun run, Finding finding, ClusterState seen) {
         var isOurs = run.hosts().stream().anyMatch(finding::isOn);
         return switch (finding.layer()) {
             case BOT, LOAD -> false;
             case HOST -> isOurs && run.state() == OpenRun.State.RUNNING;
-            case PROCESS, DATA, UNKNOWN -> isOurs;
+            case PROCESS, DATA -> isOurs && !isDownSinceItsStart(run, finding, seen);
+            case UNKNOWN -> isOurs;
             case CLUSTER -> isOurs || finding.code().equals(FewMembers.FEW);
         };
+    }
+
+    private static boolean isDownSinceItsStart(OpenRun run, Finding finding, ClusterState seen) {
+        return run.state() != OpenRun.State.RUNNING
+                && ExaminedHost.all(seen)
+                        .anyMatch(host ->
+                                finding.isOn(host.address()) && run.started().contains(host.address()) && !host.isUp());
     }
 
     private static boolean forbidsReplacing(Finding finding) {

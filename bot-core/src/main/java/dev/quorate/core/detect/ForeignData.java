@@ -17,13 +17,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The data on a host is not that of a present member: it is of a removed one, or of another cluster.
+/// The data on a host is not that of a present member: it is of a removed one, of another cluster, or of
+/// another history of this one.
 
 final class ForeignData implements HostCause {
     static final Pattern REMOVED =
             Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
     private static final Pattern MISMATCH = Pattern.compile("cluster ID mismatch");
-    private static final Code OF_REMOVED = new Code(
+    private static final Pattern CONFLICT = Pattern.compile("entry \\d+ conflict with committed entry");
+
+    static final Code FORKED = new Code(
+            "data-forked",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd panics with \"conflict with committed entry\", and there is no quorum.",
+            "Members with empty or old disks have served for a while, so the logs have different histories.",
+            "`recover cluster from X`, with the host that has the most data.");
+
+    static final Code OF_REMOVED = new Code(
             "data-of-removed-member",
             Layer.DATA,
             Severity.WARNING,
@@ -40,12 +51,27 @@ final class ForeignData implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(OF_REMOVED, OF_OTHER);
+        return List.of(OF_REMOVED, OF_OTHER, FORKED);
     }
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        return host.quorum().isPresent() ? withQuorum(host) : withoutQuorum(host);
+        return host.quorum().isPresent()
+                ? withQuorum(host)
+                : withoutQuorum(host).or(() -> forked(host));
+    }
+
+    /// Either history may be the one to keep. [LostQuorum] compares them.
+    private static Optional<Finding> forked(ExaminedHost host) {
+        return host.lastStart()
+                .find(CONFLICT)
+                .filter(line -> host.isMember() && DamagedData.isAboutPresentFiles(line, host))
+                .map(line -> new DataCures(host)
+                        .complete(FORKED.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address()
+                                                + " because its log has another history than another member's.")
+                                .shownBy(line.clue())));
     }
 
     /// The last member list tells, and so does etcd's own complaint.

@@ -40,6 +40,16 @@ record KeyPairs(List<Pair> all) {
                     ? all.getFirst().certificate() + " and " + all.getFirst().key() + " do not belong together"
                     : "a certificate and its key do not belong together";
         }
+        if (isMixedUp(error)) {
+            var files = all.stream()
+                    .filter(pair -> pair.key().equals(pair.certificate()))
+                    .map(Pair::key)
+                    .findFirst();
+            return error.contains("switched")
+                    ? "a setting for a certificate names a key"
+                    : files.map(file -> "a setting for a key names the certificate " + file)
+                            .orElse("a setting for a key names a certificate");
+        }
         var isKey = !error.contains("certificate input");
         var files = all.stream()
                 .map(pair -> isKey ? pair.key() : pair.certificate())
@@ -49,12 +59,30 @@ record KeyPairs(List<Pair> all) {
                 + " is empty or not valid";
     }
 
+    /// Returns a clause that says what to do about that error. `settings` names the files that hold them.
+    String remedy(String error, String settings) {
+        if (isMixedUp(error)) {
+            return "let key-file and peer-key-file name the private keys, and cert-file and peer-cert-file the"
+                    + " certificates, in " + settings + ". If you change a unit's file, reload systemd"
+                    + (all.isEmpty() ? "" : ". These commands fail on a file of the wrong kind");
+        }
+        return all.isEmpty()
+                ? "put a matching certificate and key at the paths that are set in " + settings
+                : "put a matching certificate and key in place. A certificate and its key must print the same public"
+                        + " key";
+    }
+
+    private static boolean isMixedUp(String error) {
+        return error.contains("rather than a key") || error.contains("switched");
+    }
+
     /// Returns commands that print the public key of each file, and no secret.
     String[] comparison() {
         return all.stream()
                 .flatMap(pair -> Stream.of(
                         "openssl x509 -noout -pubkey -in " + pair.certificate(),
                         "openssl pkey -pubout -in " + pair.key()))
+                .distinct()
                 .toArray(String[]::new);
     }
 }

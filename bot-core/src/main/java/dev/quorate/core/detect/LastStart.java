@@ -20,6 +20,7 @@ record LastStart(List<LogLine> lines) {
     static final Pattern READY = Pattern.compile("ready to serve client requests");
     static final Pattern RUNNING = Pattern.compile("\"Running: \"|etcd Version: ");
     private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
+    private static final Pattern DIRECTORY = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + StartErrors.PATH);
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
     private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", RUNNING.pattern())
@@ -57,9 +58,33 @@ record LastStart(List<LogLine> lines) {
         var begun = Math.max(0, last(marker, sinceReady));
         var latest = sinceReady.subList(begun, sinceReady.size());
         return new LastStart(
-                restarts && hasJustBegun(latest, host, seen)
-                        ? sinceReady.subList(Math.max(0, last(marker, sinceReady.subList(0, begun))), sinceReady.size())
-                        : latest);
+                        restarts && hasJustBegun(latest, host, seen)
+                                ? sinceReady.subList(
+                                        Math.max(0, last(marker, sinceReady.subList(0, begun))), sinceReady.size())
+                                : latest)
+                .aboutPresentData(host, seen);
+    }
+
+    /// What etcd has said of another data directory is over once the settings name the present one.
+    private LastStart aboutPresentData(HostView.Reached host, ClusterState seen) {
+        var present = host.facts()
+                .data()
+                .filter(_ -> host.unit()
+                        .filter(unit -> unit.container().isEmpty() && !unit.isPod())
+                        .isPresent())
+                .map(HostView.DataDirectory::path);
+        var isOver = find(DIRECTORY)
+                .filter(used ->
+                        present.filter(path -> !path.equals(used.group(1))).isPresent())
+                .filter(used -> seen.exam().of(host.address()).stream()
+                        .flatMap(exam -> exam.timeline().files().values().stream())
+                        .anyMatch(file -> file.changed().isAfter(used.line().at())))
+                .isPresent();
+        return isOver
+                ? new LastStart(lines.stream()
+                        .filter(line -> line.source() != Source.ETCD)
+                        .toList())
+                : this;
     }
 
     /// Returns all starts since etcd last became ready.

@@ -18,6 +18,7 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,7 +101,8 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 .filter(host ->
                         seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
                                 && Copy.on(host, seen).isPresent()
-                                && !lacksData(host))
+                                && !lacksData(host)
+                                && !hasHostFault(host))
                 .toList();
         return voters.stream().noneMatch(finding::isOn)
                 || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
@@ -108,8 +110,12 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     private boolean lacksData(Address host) {
         return found.stream().anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.DATA)
-                && found.stream()
-                        .noneMatch(finding -> finding.isOn(host) && finding.layer() == Layer.HOST && finding.matters());
+                && !hasHostFault(host);
+    }
+
+    private boolean hasHostFault(Address host) {
+        return found.stream()
+                .anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.HOST && finding.matters());
     }
 
     private Finding waiting(List<Address> away) {
@@ -192,12 +198,14 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     private List<Cure> rebuilding() {
         var resort = new LastResort(seen);
-        var survivor =
-                resort.survivors().stream().filter(host -> !isDamaged(host)).findFirst();
+        var second = SecondHistory.hosts(seen);
+        Predicate<Address> isUnfit = host -> isDamaged(host) || second.contains(host);
+        var survivor = resort.survivors().stream().filter(isUnfit.negate()).findFirst();
         var snapshot = resort.snapshot(survivor);
         if (survivor.isPresent() && snapshot.isEmpty()) {
-            var inTheWay =
-                    resort.survivors().stream().takeWhile(this::isDamaged).flatMap(host -> settingAside(host).stream());
+            var inTheWay = resort.survivors().stream()
+                    .takeWhile(isUnfit)
+                    .flatMap(host -> settingAside(host, second.contains(host)).stream());
             var recovery = new Cure.Command(
                     "Rebuild the cluster from " + survivor.get()
                             + ", which has the newest intact data that I could read. Writes that never reached it will"
@@ -223,20 +231,22 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
     }
 
     /// A recovery is refused while another host has more, even in files from which etcd cannot start.
-    private Optional<Cure> settingAside(Address host) {
+    private Optional<Cure> settingAside(Address host, boolean hasBegunAgain) {
+        var why = hasBegunAgain
+                ? "etcd on " + host + " began again with an empty disk, so its higher revision is of another history."
+                : "The damaged data on " + host + " may go further, but etcd cannot start from it.";
         return seen.unit(host)
                 .flatMap(unit -> seen.facts(host)
                         .flatMap(HostView.Facts::data)
                         .map(data -> new Cure.ByHand(
-                                "The damaged data on " + host + " may go further, but etcd cannot start from it. On "
-                                        + host + ", set it aside. This deletes nothing.",
+                                why + " On " + host + ", set it aside. This deletes nothing.",
                                 unit.stopCommand(),
                                 new HostFocus(
                                                 host,
                                                 unit.name(),
                                                 data.path(),
                                                 unit.walDirectory().orElse(""))
-                                        .moveAside("damaged"))));
+                                        .moveAside(hasBegunAgain ? "second" : "damaged"))));
     }
 
     private List<Clue> copies() {

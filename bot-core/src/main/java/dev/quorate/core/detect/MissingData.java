@@ -6,9 +6,11 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -79,11 +81,37 @@ final class MissingData implements Detector {
     }
 
     private static Finding ahead(Copies copies, Address host) {
-        return AHEAD.on(host, host + " has data that the cluster lacks.")
-                .shownBy(Clue.read(copies.seen().at(), copies.words(host)))
-                .meaning("Clients read old or empty data. Keep etcd stopped on " + host
-                        + ", and replace or remove no member.")
-                .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
+        var finding = AHEAD.on(host, host + " has data that the cluster lacks.")
+                .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
+        return copies.hasBegunBeside(host)
+                ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
+                                + " healthy members have the older history, which a recovery from "
+                                + host + " would give up.")
+                        .curedBy(givingUp(host, copies))
+                : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
+                                + ", and replace or remove no member.")
+                        .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
+    }
+
+    private static List<Cure> givingUp(Address host, Copies copies) {
+        var seen = copies.seen();
+        var unit = seen.unit(host).orElseThrow();
+        var path = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow().path();
+        var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
+        return List.of(
+                new Cure.ByHand(
+                        "On " + host
+                                + ", set that data aside. This deletes nothing, so you can read those writes later.",
+                        unit.stopCommand(),
+                        new HostFocus(
+                                        host,
+                                        unit.name(),
+                                        path,
+                                        unit.walDirectory().orElse(""))
+                                .moveAside("second")),
+                new Cure.Command(
+                        "Then give the host the cluster's data.",
+                        isMember ? BotCommand.replace(host) : BotCommand.add(host, seen)));
     }
 
     private static Finding lost(Copies copies, Sighting then) {
@@ -99,7 +127,7 @@ final class MissingData implements Detector {
         }
         var others = new KeptCopies(copies.seen());
         var kept = Stream.concat(
-                        others.snapshotsAheadOf(Copy.of(now, copies.seen())).stream()
+                        snapshotsWithMore(copies).stream()
                                 .map(snapshot ->
                                         "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
                         others.setAside().stream())
@@ -110,18 +138,25 @@ final class MissingData implements Detector {
         return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(bringingDataBack(copies));
     }
 
+    private static List<Snapshot> snapshotsWithMore(Copies copies) {
+        var seen = copies.seen();
+        var ahead = new KeptCopies(seen).snapshotsAheadOf(Copy.of(copies.cluster(), seen));
+        return ahead.isEmpty()
+                ? SecondHistory.snapshotsOfTheFirst(seen).stream().limit(1).toList()
+                : ahead;
+    }
+
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private static List<Cure> bringingDataBack(Copies copies) {
         var seen = copies.seen();
-        var restore = new KeptCopies(seen)
-                .snapshotsAheadOf(Copy.of(copies.cluster(), seen)).stream()
-                        .limit(1)
-                        .<Cure>map(snapshot -> new Cure.Command(
-                                "Unless somebody went back on purpose, restore " + snapshot.fileName()
-                                        + ". It lacks the writes after revision " + snapshot.revision()
-                                        + ", and what clients have written since the loss is set aside.",
-                                new LastResort(seen).restore(snapshot)))
-                        .toList();
+        var restore = snapshotsWithMore(copies).stream()
+                .limit(1)
+                .<Cure>map(snapshot -> new Cure.Command(
+                        "Unless somebody went back on purpose, restore " + snapshot.fileName()
+                                + ". It lacks the writes after revision " + snapshot.revision()
+                                + ", and what clients have written since the loss is set aside.",
+                        new LastResort(seen).restore(snapshot)))
+                .toList();
         var away = seen.voterHosts().stream()
                 .filter(host -> GoneHost.isAway(host, seen))
                 .toList();

@@ -16,8 +16,9 @@ final class MissingFiles implements HostCause {
     private static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
     private static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
     private static final Pattern NO_PAIR = Pattern.compile(
-            "tls: (failed to (find any PEM data( in \\w+ input)?|parse private key)|private key( type)? does not"
-                    + " match)");
+            "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
+                    + "|private key( type)? does not match)");
+    private static final Pattern HALF_PAIR = Pattern.compile("KeyFile and CertFile must both be present");
     private static final Pattern NO_USER = Pattern.compile("status=217/USER");
     private static final Pattern NO_PROGRAM =
             Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
@@ -43,8 +44,9 @@ final class MissingFiles implements HostCause {
     private static final Code PAIR = code(
             "key-mismatch",
             "etcd exits with \"private key does not match public key\".",
-            "A certificate and its key do not belong together, or one of them is empty.",
-            "Put the right pair in place.");
+            "A certificate and its key do not belong together, or one of them is empty, not set, or given for the"
+                    + " other.",
+            "Put the right pair in place, or correct the setting.");
     private static final Code PROGRAM = code(
             "cannot-run-program",
             "The unit fails before etcd logs a line.",
@@ -113,13 +115,13 @@ final class MissingFiles implements HostCause {
                         NO_PAIR,
                         PAIR,
                         line -> pairs.fault(line.group(0)),
-                        _ -> cures.repair(
-                                pairs.all().isEmpty()
-                                        ? "put a matching certificate and key at the paths that are set in "
-                                                + cures.settings()
-                                        : "put a matching certificate and key in place. A certificate and its key must"
-                                                + " print the same public key",
-                                pairs.comparison())));
+                        line -> cures.repair(pairs.remedy(line.group(0), cures.settings()), pairs.comparison())))
+                .or(() -> errors.find(
+                        HALF_PAIR,
+                        PAIR,
+                        _ -> "a port with TLS lacks the setting for its certificate or for its key",
+                        _ -> cures.edit(
+                                "set both cert-file and key-file, and both peer-cert-file and peer-key-file,")));
     }
 
     /// The owner is right, or [WrongOwner] would have said so.

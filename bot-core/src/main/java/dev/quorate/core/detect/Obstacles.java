@@ -80,6 +80,14 @@ public final class Obstacles {
                 .findFirst();
     }
 
+    /// Whether etcd cannot run on this host beside a peer whose log has another history, or has removed it. No joint
+    /// start cures that.
+    public static boolean isRejectedByPeer(Address host, ClusterState seen) {
+        return Detectors.in(seen).stream()
+                .anyMatch(finding -> finding.isOn(host)
+                        && List.of(ForeignData.FORKED, ForeignData.OF_REMOVED).contains(finding.code()));
+    }
+
     /// The bot's own trouble, which can make a healthy cluster look lost.
     public static Optional<Finding> ofTheBot(ClusterState seen) {
         return Findings.in(seen).stream()

@@ -156,14 +156,18 @@ final class SplitCluster implements Detector {
                 && !serves(sides.get(1).getFirst())) {
             return finding.meaning("Only " + hosts(sides.getFirst())
                             + " can take writes. The rest may still have data that the cluster lacks.")
-                    .curedBy(new Cure.ByHand(
-                            "Stop etcd on " + hosts(idle)
-                                    + ", and delete nothing. Then ask `diagnose`: I compare the data.",
-                            idle.stream()
-                                    .flatMap(view -> seen.unit(view.endpoint().address()).stream())
-                                    .map(HostView.UnitFacts::stopCommand)
-                                    .distinct()
-                                    .toList()));
+                    .curedBy(stopping(idle, seen));
+        }
+        var lineage = seen.lineage();
+        var outdated = idle.stream()
+                .filter(view -> lineage.current()
+                        .filter(id -> lineage.supersedes(id, view.status().clusterId()))
+                        .isPresent())
+                .toList();
+        if (!outdated.isEmpty() && !serves(sides.getFirst().getFirst())) {
+            return finding.meaning("No side takes writes. The id on " + hosts(outdated)
+                            + " is one that the cluster had before a restore.")
+                    .curedBy(stopping(outdated, seen));
         }
         return finding.meaning(
                         "Either an endpoint in my configuration belongs to another cluster, or this one has split"
@@ -173,6 +177,17 @@ final class SplitCluster implements Detector {
                 .curedBy(new Cure.ByHand(
                         "If an endpoint is wrong, correct my configuration. Otherwise point all clients at the"
                                 + " side that you keep, stop etcd on the other hosts, and ask `diagnose`."));
+    }
+
+    private static Cure stopping(List<EndpointView.Answered> side, ClusterState seen) {
+        return new Cure.ByHand(
+                "Stop etcd on " + hosts(side) + ", and delete nothing. Then ask " + BotCommand.DIAGNOSE
+                        + ": I compare the data.",
+                side.stream()
+                        .flatMap(view -> seen.unit(view.endpoint().address()).stream())
+                        .map(HostView.UnitFacts::stopCommand)
+                        .distinct()
+                        .toList());
     }
 
     private static Cure compare(List<EndpointView.Answered> sides) {

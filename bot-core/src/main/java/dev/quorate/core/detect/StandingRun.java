@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,13 +25,15 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
         }
         var causes = found.stream().filter(Finding::matters).toList();
         return causes.stream()
-                .filter(StandingRun::needsPlan)
+                .filter(cause -> needsPlan(cause) && !isStartedAgain(cause))
                 .findFirst()
                 .map(this::beforeAnotherPlan)
                 .or(() -> withHostsAway(causes))
                 .or(() ->
                         causes.stream().flatMap(cause -> byHand(cause).stream()).findFirst())
                 .or(this::withOtherSettings)
+                .or(() ->
+                        causes.stream().filter(this::isStartedAgain).findFirst().map(this::startingAgain))
                 .orElseGet(this::withoutCause);
     }
 
@@ -40,6 +43,21 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
             case HOST -> !cause.cures().isEmpty() && cause.cures().getFirst() instanceof Cure.Command;
             case BOT, CLUSTER, LOAD, UNKNOWN -> false;
         };
+    }
+
+    /// `resume` and `retry` start a member again that the run had started, if that is all it needs.
+    private boolean isStartedAgain(Finding cause) {
+        return run.state() != OpenRun.State.HALTED_AGAIN
+                && cause.subject() instanceof Subject.Host(var host)
+                && run.started().contains(host)
+                && cause.cures().size() == 1
+                && cause.commands().contains(BotCommand.start(host).typed());
+    }
+
+    private List<Cure> startingAgain(Finding cause) {
+        return List.of(
+                goOn("Let the plan go on. It starts etcd on " + cause.subject().word() + " again."),
+                abort("Or abort the plan."));
     }
 
     private List<Cure> beforeAnotherPlan(Finding cause) {

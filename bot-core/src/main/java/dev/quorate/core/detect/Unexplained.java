@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.LogLine;
@@ -18,6 +19,7 @@ import dev.quorate.core.finding.Subject;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -91,11 +93,41 @@ record Unexplained(ClusterState seen, List<Finding> found) {
         var member = Patient.all(seen).stream()
                 .filter(one -> one.host().equals(host))
                 .findFirst();
+        var stuck = member.flatMap(Unexplained::stuck);
+        if (stuck.isPresent()) {
+            return DOWN.on(host, name + " hears the leader, but takes no writes from it.")
+                    .shownBy(stuck.get())
+                    .meaning("If the others came back with older disks, only " + host
+                            + " has the later writes. Do not replace it. I can compare its data only while"
+                            + " etcd is stopped.")
+                    .curedBy(List.of(
+                            new Cure.ByHand(
+                                    "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
+                            new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE)));
+        }
         var compared = member.map(one -> new WhatChanged(one).addedTo(finding.shownBy(quoted(one))))
                 .orElse(finding);
         return compared.meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
                         + "). Do not replace the member without a cause: a new member may fail in the same way.")
                 .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
+    }
+
+    /// A follower ignores a leader that lacks what the follower has committed, and logs nothing about it. It has
+    /// applied all that it has, so it is not merely slow.
+    private static Optional<Clue> stuck(Patient member) {
+        if (!(member.health() instanceof ClusterHealth.Clear clear)
+                || !clear.quorum().holds()
+                || member.serves()) {
+            return Optional.empty();
+        }
+        return member.status()
+                .filter(own -> own.leader().equals(clear.leader()) && own.appliedIndex() == own.raftIndex())
+                .filter(own -> own.term() < clear.term()
+                        || Copy.of(own, member.seen().lineage()).isAheadOf(Copy.of(clear, member.seen())))
+                .map(own -> Clue.read(
+                        member.seen().at(),
+                        "It stands at " + Copy.of(own, member.seen().lineage()).words() + ", term " + own.term()
+                                + ". The others have revision " + clear.revision() + ", term " + clear.term() + "."));
     }
 
     /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.

@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The answer of last resort: how a member differs from its own past, and from the members that work.
@@ -21,22 +23,48 @@ record WhatChanged(Patient member) {
     private static final Duration WITHOUT_LOG = Duration.ofDays(7);
     private static final int MOST_FILES = 4;
 
-    /// A finding that only asks for a start is not the whole truth if etcd has failed since its files were changed.
+    /// etcd may say that it is ready, and fail over a setting of its client port a moment later.
+    private static final Duration SAME_START = Duration.ofSeconds(2);
+
+    private static final Pattern OWN_ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+    /// A disk that is still full or read-only has a finding of its own.
+    private static final Pattern OF_DISK = Pattern.compile(FullDisk.NO_SPACE.pattern() + "|read-only file system");
+
+    /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
+    /// that its cause is gone.
     static Finding beforeStart(Finding finding, ExaminedHost host) {
-        if (finding.layer() != Layer.PROCESS || host.isStopped()) {
+        var onlyStarts = finding.layer() == Layer.PROCESS
+                && !finding.cures().isEmpty()
+                && finding.cures().getFirst() instanceof Cure.Command;
+        if (!onlyStarts || host.isStopped()) {
             return finding;
         }
         return FatalLine.in(host.lastStart().lines())
                 .flatMap(fatal -> Patient.all(host.seen()).stream()
                         .filter(member -> member.host().equals(host.address()))
-                        .map(WhatChanged::new)
-                        .filter(changes -> changes.ready().isPresent()
-                                && changes.changedFiles().stream()
-                                        .limit(1)
-                                        .anyMatch(file -> !file.getValue().isAfter(fatal.at())))
-                        .findFirst())
-                .map(changes -> changes.addedTo(finding.keeping(_ -> false)).curedBy(finding.cures()))
+                        .findFirst()
+                        .flatMap(member -> new WhatChanged(member).after(fatal, finding.keeping(_ -> false), host)))
+                .map(checked -> checked.curedBy(finding.cures()))
                 .orElse(finding);
+    }
+
+    /// Returns the finding with what to check. A file that was changed after the error may be its cure.
+    private Optional<Finding> after(LogLine fatal, Finding finding, ExaminedHost host) {
+        var newest = changedFiles().stream().findFirst().map(Map.Entry::getValue);
+        if (newest.filter(fatal.at()::isBefore).isPresent()) {
+            return Optional.empty();
+        }
+        if (newest.isPresent() && ready().isPresent()) {
+            return Optional.of(addedTo(finding));
+        }
+        if (!OWN_ERROR.matcher(fatal.text()).find()
+                || OF_DISK.matcher(fatal.text()).find()
+                || CannotListen.isFreeAgain(host)) {
+            return Optional.empty();
+        }
+        return Optional.of(addedTo(finding.curedBy(new Cure.ByHand("On " + member.host()
+                + ", remove the cause of the error that etcd has logged. Until then,"
+                + " every start ends in the same way."))));
     }
 
     /// Adds what was found as evidence, and what to check as a cure.
@@ -97,9 +125,17 @@ record WhatChanged(Patient member) {
     }
 
     private Optional<Instant> ready() {
-        return new LastStart(member.seen().exam().log(member.host()))
-                .find(LastStart.READY)
-                .map(found -> found.line().at())
+        var log = member.seen().exam().log(member.host());
+        var failures = log.stream()
+                .filter(line -> OWN_ERROR.matcher(line.text()).find())
+                .map(LogLine::at)
+                .toList();
+        return log.reversed().stream()
+                .filter(line -> LastStart.READY.matcher(line.text()).find())
+                .map(LogLine::at)
+                .filter(at ->
+                        failures.stream().noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START))))
+                .findFirst()
                 .or(timeline()::ready);
     }
 

@@ -51,7 +51,9 @@ final class WipedData implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         if (!host.isMember()
-                || host.member().filter(member -> !member.started()).isPresent()) {
+                || host.member()
+                        .filter(member -> !member.started() && !NeverStarted.wasNotAdded(member, host.seen()))
+                        .isPresent()) {
             return Optional.empty();
         }
         return empty(host).or(() -> forgotten(host)).or(() -> unfit(host)).map(new DataCures(host)::complete);

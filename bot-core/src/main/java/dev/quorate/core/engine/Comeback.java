@@ -23,6 +23,7 @@ final class Comeback {
     private final Clock clock;
     private final Consumer<String> tell;
     private Optional<Polling> wait = Optional.empty();
+    private Optional<Polling> withoutQuorum = Optional.empty();
     /// Whom this wait was said to be for. Once the quorum is back, a member may turn out to be missing.
     private final Set<String> named = new HashSet<>();
 
@@ -49,6 +50,14 @@ final class Comeback {
         return wait.filter(Polling::more).isPresent();
     }
 
+    /// Whether every look has missed the quorum for the whole time.
+    boolean isQuorumOverdue(Progress run, ClusterState seen) {
+        withoutQuorum = Absence.in(run, seen).contains(Absence.QUORUM)
+                ? withoutQuorum.or(() -> Optional.of(new Polling(clock, RETURN)))
+                : Optional.empty();
+        return withoutQuorum.filter(time -> !time.more()).isPresent();
+    }
+
     /// Checks whether to wait for a host that has booted and is not ready yet.
     boolean lastsAfterBoot() {
         wait = wait.or(() -> Optional.of(new Polling(clock, RETURN)));
@@ -62,6 +71,7 @@ final class Comeback {
 
     /// Ends the wait once a step is proven with a quorum and everybody there.
     void proven(Progress run, ClusterState seen) {
+        withoutQuorum = Optional.empty();
         wait = wait.filter(time -> time.more()
                 && !(seen.health() instanceof ClusterHealth.Clear
                         && Absence.in(run, seen).isEmpty()));

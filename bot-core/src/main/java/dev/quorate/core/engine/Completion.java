@@ -59,11 +59,16 @@ final class Completion {
         return all.distinct().filter(candidate -> candidate.fits(typed)).toList();
     }
 
-    /// Completes the member after the last comma.
+    /// Completes the word after the last comma. Lists are for members, and for hosts that are to join.
     private static List<Candidate> several(List<RunQueue> here, String typed) {
         var comma = typed.lastIndexOf(',');
         var before = typed.substring(0, comma + 1);
-        return those(here.stream().flatMap(Completion::members), typed.substring(comma + 1)).stream()
+        return those(
+                        Stream.concat(
+                                here.stream().flatMap(Completion::members),
+                                here.stream().flatMap(Completion::spares)),
+                        typed.substring(comma + 1))
+                .stream()
                 .filter(candidate -> !List.of(before.split(",", -1)).contains(candidate.value()))
                 .map(candidate -> new Candidate(before + candidate.value(), before + candidate.label()))
                 .toList();
@@ -99,6 +104,12 @@ final class Completion {
         return Stream.concat(
                 hosts.stream().filter(host -> isFree(queue, host)).map(host -> Candidate.of(host.value())),
                 hosts.stream().filter(host -> !isFree(queue, host)).map(host -> Candidate.of(host.value())));
+    }
+
+    private static Stream<Candidate> spares(RunQueue queue) {
+        return queue.cluster().inventory().hosts().stream()
+                .filter(host -> isFree(queue, host))
+                .map(host -> Candidate.of(host.value()));
     }
 
     private static boolean isFree(RunQueue queue, Address host) {

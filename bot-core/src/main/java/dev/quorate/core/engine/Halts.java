@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -41,7 +42,7 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
-        if (meetsSkippedObstacle(progress, seen)) {
+        if (meetsSkippedObstacle(progress, seen) || isRefusedLikeASkippedUndo(progress)) {
             ledger.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
@@ -75,6 +76,17 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                                                 && wasRefusedUntried()
                                                 && step.risk() != Risk.DISASTER
                                                 && skipped.risk() != Risk.DISASTER));
+    }
+
+    /// Several steps may have the same undo, such as the removal of the member that they added, started and promoted.
+    private boolean isRefusedLikeASkippedUndo(Progress progress) {
+        return progress.mark().isBack()
+                && wasRefusedUntried()
+                && ledger.journal().entries(run).stream()
+                        .anyMatch(entry -> entry.event() instanceof RunEvent.Failed(var at, var why, _)
+                                && at.isBack()
+                                && progress.left().contains(at.step())
+                                && why.equals(progress.last()));
     }
 
     /// Whether a guard has refused the step, and not its host or etcd.
@@ -153,9 +165,12 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
+        var retry =
+                examined.exam().underWay().map(open -> BotCommand.retry(open).typed());
         var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
                 && (!retryCanWork
-                        || advice.commands().stream().limit(1).allMatch(command -> command.startsWith("retry")));
+                        || (causes.isEmpty()
+                                && advice.commands().stream().findFirst().equals(retry)));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 

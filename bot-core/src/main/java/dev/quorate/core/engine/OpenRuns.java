@@ -9,6 +9,7 @@ import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
@@ -45,7 +46,8 @@ final class OpenRuns {
                 run.mark() + " of " + run.steps(),
                 run.updated(),
                 hosts,
-                run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip());
+                run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip(),
+                Set.copyOf(run.started().keySet()));
     }
 
     private static OpenRun.State state(Progress run, Ledger ledger) {

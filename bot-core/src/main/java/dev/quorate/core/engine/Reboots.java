@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.Reboot;
@@ -19,6 +20,7 @@ import dev.quorate.core.run.RunId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Puts back what a reboot took from a run, by the steps that `Reboot` names: look, check, record, act, prove. The new
@@ -98,6 +100,33 @@ final class Reboots {
         reboots.forEach(
                 reboot -> ledger.append(run, new RunEvent.Rebooted(progress.mark(), reboot.host(), reboot.bootId())));
         return new Onward();
+    }
+
+    /// After `resume` or `retry`, starts etcd again where the run had started it, unless the cluster, its members or a
+    /// machine are others by now. If that fails, the next step finds the member down, as it would have anyway.
+    void startStopped(Progress progress, BooleanSupplier heldBack) throws InterruptedException {
+        if (progress.started().isEmpty()) {
+            return;
+        }
+        var seen = looks.everywhere();
+        if (!Drift.blockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
+                .isEmpty()) {
+            return;
+        }
+        var rebooted = Reboot.in(progress, seen).stream()
+                .filter(_ -> !progress.mark().isBack())
+                .map(Reboot::host)
+                .toList();
+        for (var host : progress.started().keySet()) {
+            if (!rebooted.contains(host)
+                    && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
+                var start = new Reboot(progress, host, looks.withAllData(looks.everywhere())).startAgain();
+                if (start.isPresent() && !heldBack.getAsBoolean()) {
+                    repeat(progress, start.get())
+                            .ifPresent(why -> ledger.append(run, new RunEvent.Advanced(progress.mark(), why)));
+                }
+            }
+        }
     }
 
     /// An election, as after a reboot, may hand the lead back to the member that the last step took it from. Moves it

@@ -65,9 +65,13 @@ final class Runner {
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
     void execute() {
         try (steps) {
+            var order = ledger.journal().entries(run).getLast().event();
             var onward = goingDown.getAsBoolean() || passesApproverCheck(ledger.progress(run));
-            while (onward) {
-                onward = continueRun(ledger.progress(run));
+            if (onward && (order instanceof RunEvent.RetryAsked || order instanceof RunEvent.Resumed)) {
+                steps.goOnAgain(ledger.progress(run));
+            }
+            for (var isRetry = order instanceof RunEvent.RetryAsked; onward; isRetry = false) {
+                onward = continueRun(ledger.progress(run), isRetry);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -115,7 +119,7 @@ final class Runner {
                 || passesApproverCheck(progress);
     }
 
-    private boolean continueRun(Progress progress) throws InterruptedException {
+    private boolean continueRun(Progress progress, boolean isRetry) throws InterruptedException {
         if (!permit.digest().equals(progress.digest())) {
             throw new IllegalStateException("the permit is for another plan");
         }
@@ -126,7 +130,7 @@ final class Runner {
         }
         return switch (next) {
             case Next.Begin(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
-            case Next.Prove(var mark) -> isRetry(progress) ? steps.proveAgain(mark) : steps.prove(mark);
+            case Next.Prove(var mark) -> isRetry ? steps.proveAgain(mark) : steps.prove(mark);
             case Next.FindOut(var mark) -> steps.findOut(mark);
             case Next.Stop _ -> {
                 ledger.append(
@@ -179,11 +183,6 @@ final class Runner {
     private ClusterState withData() throws InterruptedException {
         return new StoredData(cluster, clock)
                 .in(new Observer(cluster, clock).look(permit.plan().focus()));
-    }
-
-    private boolean isRetry(Progress progress) {
-        return progress.sequence() == passed
-                && ledger.journal().entries(run).getLast().event() instanceof RunEvent.RetryAsked;
     }
 
     /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a majority

@@ -239,14 +239,16 @@ final class StepRunner implements AutoCloseable {
                     }
                     var progress = ledger.progress(run);
                     var patient = comeback.lasts(progress, seen) && !progress.stopAsked();
-                    var over = never || (!wait.more(seen) && !patient);
+                    // A learner may take an hour to catch up, but not while nobody serves.
+                    var isOutage = attempt.isLook() && comeback.isQuorumOverdue(progress, seen);
+                    var over = never || isOutage || (!wait.more(seen) && !patient);
                     if (Reboots.areIn(progress, seen) || (over && hasRebooted())) {
                         return afterReboot(mark);
                     }
                     if (over) {
                         hostLog.end(mark);
                         hopeless = never;
-                        var late = never ? why : why + wait.words();
+                        var late = never || isOutage ? why : why + wait.words();
                         return go(new RunEvent.Failed(mark, late, step.changes()));
                     }
                 }
@@ -384,6 +386,7 @@ final class StepRunner implements AutoCloseable {
                 && seen.unit(barred.host()).isPresent()) {
             return verified(mark, StartText.skipped(barred.host()), seen, false);
         }
+
         return (isMissing && waitsForReturn(seen)) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
     }
 
@@ -425,6 +428,11 @@ final class StepRunner implements AutoCloseable {
         return (progress.touched() || mark.isBack())
                 ? go(new RunEvent.Failed(mark, why, false))
                 : halts.close("Nothing was changed: " + why + ". Ask again for a new plan.");
+    }
+
+    /// Prepares the first step after `resume` or `retry`.
+    void goOnAgain(Progress progress) throws InterruptedException {
+        reboots.startStopped(progress, this::isHeldBack);
     }
 
     Map<Address, StartVerdict> leftStopped(Progress progress, ClusterState seen) {

@@ -1,7 +1,6 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -207,7 +206,7 @@ public final class HaltedRunText {
     private static String ofData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and ask " + BotCommand.recover(host) + ".")
+                        + ". Keep etcd stopped there, and ask " + copies.remedy(host) + ".")
                 .collect(Collectors.joining());
     }
 

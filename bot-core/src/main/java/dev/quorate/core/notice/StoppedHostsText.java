@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
@@ -130,8 +129,7 @@ final class StoppedHostsText {
                     + BotCommand.add(name(at).orElseThrow(), at) + ".";
         }
         if (!masked.contains(at)) {
-            return " " + at + " has the restored data, but etcd is stopped. To bring it in, run `systemctl start "
-                    + unit + "` there.";
+            return " I have not started etcd on " + at + ".";
         }
         var held = " " + unit + " on " + at + " is masked" + (disabled.contains(at) ? " and disabled" : "");
         var unmask = "`" + Mask.lift(unit) + "`";
@@ -139,9 +137,7 @@ final class StoppedHostsText {
                 .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
                         + (holding.contains(at) ? " and `" + setAside(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
-                .orElseGet(() -> held + ". Type " + unmask + " on " + at + ". That starts nothing. Then ask `"
-                        + (isWithoutQuorum() ? "recover cluster from " : "replace member ") + at
-                        + "`. I compare its data before etcd starts.");
+                .orElse(held + ".");
     }
 
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
@@ -204,9 +200,5 @@ final class StoppedHostsText {
 
     private boolean isAt(Arithmetic.Seat seat, Address host) {
         return seat.peerUrl().address().equals(host) || startedAt(host).anyMatch(seat.peerUrl()::equals);
-    }
-
-    private boolean isWithoutQuorum() {
-        return Fingerprint.NO_QUORUM.equals(progress.baseline().facts().get("cluster"));
     }
 }

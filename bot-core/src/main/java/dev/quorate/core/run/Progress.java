@@ -3,9 +3,11 @@ package dev.quorate.core.run;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
@@ -13,6 +15,8 @@ import dev.quorate.core.plan.Undo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -170,6 +174,24 @@ public record Progress(
 
     private boolean isHalfDone() {
         return begun >= mark.step() && request.plan().step(mark.step()).undo() instanceof Undo.By;
+    }
+
+    /// Returns the hosts on which a proven step has started etcd, each with that step. A host whose start or stop
+    /// is under way is left out. The undo of a restore stops every member, so it has none.
+    public SortedMap<Address, Integer> started() {
+        var started = new TreeMap<Address, Integer>();
+        if (mark.isBack() && request.plan().makesItAnew()) {
+            return started;
+        }
+        for (var number = 1; number <= Math.min(mark.step(), steps()); number++) {
+            var effects = request.plan().step(number).effects();
+            if (effects.runsUnit() && number < mark.step() && number <= verified) {
+                started.put(effects.host().orElseThrow(), number);
+            } else if (!(effects.etcd() instanceof Effects.Lifecycle.Untouched)) {
+                effects.host().ifPresent(started::remove);
+            }
+        }
+        return started;
     }
 
     /// Whether anything was changed, or may have been.

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -154,6 +156,19 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
             return isWithoutEtcd() ? List.of() : List.of(start(started));
         }
         return masked == 0 || hasStartedAsPlanned() || mustKeepVoting(masked) ? List.of() : since(masked);
+    }
+
+    /// Returns the start again, if the run has started etcd on this host, and it is stopped with its own data intact.
+    public Optional<Repeat> startAgain() {
+        return Optional.ofNullable(run.started().get(host))
+                .filter(_ -> seen.unit(host)
+                        .filter(unit -> unit.stopped() && !unit.masked())
+                        .isPresent())
+                .filter(_ -> !isWithoutEtcd() && obstacle().isEmpty())
+                .filter(_ -> new StartSafety(seen, StartRequest.toRejoin(host, seen))
+                        .defect()
+                        .isEmpty())
+                .map(this::start);
     }
 
     private Repeat start(int number) {

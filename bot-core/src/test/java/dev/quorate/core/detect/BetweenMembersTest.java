@@ -99,6 +99,13 @@ final class BetweenMembersTest {
     }
 
     @Test
+    void a_connection_that_an_ended_partition_has_left_stuck_is_not_taken_for_that() {
+        var leftOver = new PeerConnection("10.0.1.3", 1500, 1, 906, 8, Duration.ofSeconds(77));
+
+        assertThat(sending(leftOver, ALIVE).found()).isEmpty();
+    }
+
+    @Test
     void a_new_address_can_be_kept_or_given_back() {
         var found = BrokenHost.failingWith(CANNOT_BIND)
                 .addressed("127.0.0.1", "172.17.0.1", "10.0.1.12")

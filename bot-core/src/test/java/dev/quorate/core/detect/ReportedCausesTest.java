@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +121,10 @@ final class ReportedCausesTest {
         failed to find any PEM data in key input ~ its key /pki/peer.key is empty
         failed to parse private key ~ its key /pki/peer.key is empty or not valid
         failed to find any PEM data in certificate input ~ its certificate /pki/peer.pem is empty
+        found a certificate rather than a key in the PEM for the private key ~ a setting for a key names a certificate
+        failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched ~ names a key
+        failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks ~ its certificate /pki/peer.pem is
+        failed to find PEM block with type ending in "PRIVATE KEY" in key input ~ its key /pki/peer.key is
         private key does not match public key ~ /pki/peer.pem and /pki/peer.key do not belong together
         """)
     void a_key_or_certificate_that_does_not_load_is_named(String error, String summary) {
@@ -129,6 +135,34 @@ final class ReportedCausesTest {
 
         assertThat(finding.summary()).contains(summary);
         assertThat(commands(finding)).contains("openssl pkey -pubout -in /pki/peer.key");
+    }
+
+    @Test
+    void a_key_that_is_not_set_is_asked_for() {
+        var finding = BrokenHost.failingWith(fatal("listener failed", "KeyFile and CertFile must both be present"))
+                .finding("key-mismatch");
+
+        assertThat(finding.cures().getFirst().words()).contains("set both cert-file and key-file");
+    }
+
+    @Test
+    void data_that_was_left_in_the_former_directory_is_not_gone() {
+        var host = BrokenHost.failingWith(fatal("discovery failed", "member 2 has already been bootstrapped"))
+                .where(SceneHost::wiped);
+        var _ = host.finding("data-wiped");
+
+        host.examined(exam -> new HostExam(
+                exam.log(),
+                Map.of(),
+                List.of(),
+                List.of(new HostExam.SizedFile("/srv/old/member/wal", 4096)),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of()));
+
+        assertThat(host.finding("data-dir-changed").cures().getFirst().words()).contains("back to /srv/old in");
+        assertThat(host.advice()).endsWith("start member 10.0.1.2").noneMatch(line -> line.startsWith("replace"));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static dev.quorate.core.detect.BrokenHost.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
@@ -98,6 +99,48 @@ final class WhatChangedTest {
 
         assertThat(finding.cures().getFirst().words().contains(SETTINGS)).isEqualTo(isChecked);
         assertThat(finding.commands()).containsExactly("start member 10.0.1.2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auth: invalid auth options, remove the cause", "write: no space left on device, Start etcd"})
+    void an_unknown_error_is_dealt_with_before_another_start(String error, String first) {
+        var finding = BrokenHost.failingWith(BrokenHost.fatal("discovery failed", error))
+                .ended("failed", "start-limit-hit")
+                .examined(exam ->
+                        exam.with(new HostExam.FileSystem("/", "sda", 1L << 36, 1L << 35, 0, 0, false, List.of())))
+                .finding("start-limit-hit");
+
+        assertThat(finding.cures().getFirst().words()).contains(first);
+        assertThat(finding.commands()).containsExactly("start member 10.0.1.2");
+    }
+
+    @Test
+    void an_etcd_that_fails_right_after_it_was_ready_has_not_worked_since_the_change() {
+        var timeline = new HostTimes(
+                Optional.empty(),
+                Optional.of(Scene.AT.minusSeconds(900)),
+                Map.of(SETTINGS, changed(Duration.ofSeconds(60))));
+        var finding = BrokenHost.ofThree()
+                .logs("ready to serve client requests", BrokenHost.fatal("listener failed", "new"), BrokenHost.EXITED)
+                .ended("failed", "start-limit-hit")
+                .examined(exam -> exam.with(timeline, List.of()))
+                .finding("start-limit-hit");
+
+        assertThat(finding.cures().getFirst().words()).contains(SETTINGS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/srv/new, 1, start-limit-hit", "/srv/new, 60, data-wiped", "/var/lib/etcd2, 1, data-wiped"})
+    void a_crash_in_another_data_directory_is_over_once_the_setting_is_taken_back(
+            String used, int secondsAgo, String code) {
+        var timeline = new HostTimes(
+                Optional.empty(), Optional.empty(), Map.of(SETTINGS, changed(Duration.ofSeconds(secondsAgo))));
+
+        var _ = BrokenHost.ofThree()
+                .logs("etcdserver: data dir = " + used, "panic: tocommit(23) is out of range [lastIndex(0)]")
+                .ended("failed", "start-limit-hit")
+                .examined(exam -> exam.with(timeline, List.of()))
+                .finding(code);
     }
 
     @Test

@@ -50,6 +50,43 @@ class UnknownCauseTest {
         assertThat(report.buttons()).containsExactly("logs 10.0.1.2");
     }
 
+    /// As seen on etcd 3.4.23, after two members came back with older disks.
+    @Test
+    void a_member_that_ignores_its_leader_is_stopped_so_that_its_data_can_be_compared() {
+        assertThat(withOlderTerm(30))
+                .contains(
+                        "10.0.1.2 hears the leader, but takes no writes from it.",
+                        "Do not replace it.",
+                        "systemctl stop etcd2.service")
+                .doesNotContain("I do not know why");
+    }
+
+    @Test
+    void a_member_that_is_still_applying_its_log_is_not_stopped() {
+        assertThat(withOlderTerm(20)).doesNotContain("takes no writes", "systemctl stop");
+    }
+
+    private static String withOlderTerm(long applied) {
+        var seen = Scene.of(3)
+                .status(
+                        2,
+                        was -> new EndpointView.Status(
+                                was.clusterId(),
+                                was.memberId(),
+                                was.version(),
+                                was.leader(),
+                                6,
+                                30,
+                                applied,
+                                was.dbBytes(),
+                                was.dbInUseBytes(),
+                                false,
+                                20))
+                .reading(2, new EndpointView.NotCurrent("its read timed out"))
+                .state();
+        return new Diagnose().answer(Optional.empty(), seen, Planner.NONE).text();
+    }
+
     @Test
     void logs_has_the_fatal_line_however_many_warnings_follow_it() {
         var lines = Stream.concat(

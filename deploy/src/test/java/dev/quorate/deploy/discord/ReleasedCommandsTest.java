@@ -45,6 +45,7 @@ final class ReleasedCommandsTest {
         more restart-member: member! cluster reason
         more save-snapshot: cluster reason
         more defragment-cluster: cluster reason
+        more page:
         """;
 
     @Test

@@ -25,6 +25,8 @@ final class LabStage implements Stage {
     /// The clients keep writing, so a quota that only fits the database of now would not last.
     private static final long USUAL_QUOTA = 2L << 30;
 
+    private static final Duration CATCHING_UP = Duration.ofSeconds(30);
+
     private final long began = System.nanoTime();
     private final Path log;
     private final Cluster cluster;
@@ -199,6 +201,12 @@ final class LabStage implements Stage {
     @Override
     public Set<Integer> hostsIfAllServe() {
         return get(writes::hostsIfAllServe);
+    }
+
+    @Override
+    public boolean changesByItself() {
+        inspected = Optional.empty();
+        return get(() -> writes.doOthersServeWithin(CATCHING_UP));
     }
 
     private void change(boolean isOnHost, Chore change) {

@@ -33,6 +33,7 @@ final class LoggedWrites {
 
     private final int hosts;
     private final Map<String, Integer> numbers = new HashMap<>();
+    private Set<Integer> serving = Set.of();
 
     /// One line of `deploy/lab load served`. The version is `-` until the cluster has agreed on one.
     private record Served(String version, boolean hasNoSpaceAlarm, Writes writes) {}
@@ -69,15 +70,30 @@ final class LoggedWrites {
 
     /// A learner serves no reads, and a second cluster lists fewer members than serve.
     Set<Integer> hostsIfAllServe() throws InterruptedException {
-        var serving = Lab.run("load", "served").out().stream()
-                .map(line -> Integer.parseInt(line.split(" ", 2)[0]))
-                .collect(Collectors.toSet());
+        serving = readServing();
         for (var host : serving) {
             if (Lab.run("etcdctl", host.toString(), "member", "list").out().size() != serving.size()) {
                 return Set.of();
             }
         }
         return serving;
+    }
+
+    /// Compares with the hosts that served at the last call of `hostsIfAllServe`.
+    boolean doOthersServeWithin(Duration patience) throws InterruptedException {
+        var deadline = System.nanoTime() + patience.toNanos();
+        while (readServing().equals(serving)) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Set<Integer> readServing() throws InterruptedException {
+        return Lab.run("load", "served").out().stream()
+                .map(line -> Integer.parseInt(line.split(" ", 2)[0]))
+                .collect(Collectors.toSet());
     }
 
     private Served parseServed(String line) {

@@ -159,7 +159,7 @@ record HostRepair(
                                         place,
                                         lost.peerUrl(place),
                                         id,
-                                        running(lost.arithmetic(), seen, place))
+                                        running(lost.arithmetic(), seen, place, id))
                                 .guarded(plan))
                         .orElseGet(() -> refusals.no(
                                 "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
@@ -183,22 +183,23 @@ record HostRepair(
         return seen.lineage().current().or(() -> ids.stream().findFirst().filter(_ -> ids.size() == 1));
     }
 
-    private static Arithmetic running(Arithmetic members, ClusterState seen, EtcdHost place) {
+    private static Arithmetic running(Arithmetic members, ClusterState seen, EtcdHost place, ClusterId cluster) {
         return new Arithmetic(members.seats().stream()
                 .map(seat -> new Arithmetic.Seat(
                         seat.id(),
                         seat.peerUrl(),
                         seat.where(),
                         seat.voter(),
-                        !seat.peerUrl().address().equals(place.address()) && runs(seat, seen)))
+                        !seat.peerUrl().address().equals(place.address()) && runs(seat, seen, cluster)))
                 .toList());
     }
 
-    private static boolean runs(Arithmetic.Seat seat, ClusterState seen) {
+    /// An etcd that has begun anew under another cluster id gives no vote.
+    private static boolean runs(Arithmetic.Seat seat, ClusterState seen, ClusterId cluster) {
         var host = seat.peerUrl().address();
         return seen.answeringAs(seat.id()).isPresent()
                 || (seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
-                        && seen.host(host).flatMap(Lineage::logOn).isPresent());
+                        && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster)));
     }
 
     private Planned guarded(Function<HostRepair, Planned> plan) {

@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -13,6 +12,7 @@ import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
+import java.util.List;
 import java.util.Optional;
 
 /// Makes a voter of a host that was never a member: its unit is installed and configured and has no data.
@@ -50,17 +50,15 @@ public final class AddMember implements Runbook {
                 .orElseGet(() -> new JoiningHost(now, refusals, address)
                         .joining(
                                 Optional.of(name),
-                                joining ->
-                                        JoiningHost.notAProxy(joining.place()).isEmpty()
-                                                ? refusals.no(
-                                                        address + " is a proxy: its data directory holds `proxy`.",
-                                                        "Ask " + BotCommand.promoteProxy(address) + ".")
-                                                : Growth.plan(
-                                                        now,
-                                                        "add member " + name + " at " + address + " in "
-                                                                + now.ask().cluster(),
-                                                        Growth.renaming(joining, name),
-                                                        joining)));
+                                joining -> Growth.unlessProxy(
+                                        refusals,
+                                        joining,
+                                        _ -> Growth.plan(
+                                                now,
+                                                "add member " + name + " at " + address + " in "
+                                                        + now.ask().cluster(),
+                                                Growth.renaming(joining, name),
+                                                List.of(joining)))));
     }
 
     private static Optional<Refusal> taken(PlanContext now, Refusals refusals, String name) {

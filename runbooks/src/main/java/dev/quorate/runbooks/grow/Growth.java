@@ -1,33 +1,43 @@
 package dev.quorate.runbooks.grow;
 
-import dev.quorate.core.plan.Check;
-import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.JoiningInTurn;
 import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
-/// The plan shared by `add member` and `promote proxy`: stop the new host's unit, join it as a learner, promote it,
-/// and remove our files.
+/// The plan shared by `add member`, `add members` and `promote proxy`: stop each new host's unit, join it as a learner,
+/// promote it, and remove our files.
 final class Growth {
     private Growth() {}
 
-    static Plan plan(PlanContext now, String title, List<String> remarks, Joining joining) {
-        var voters = now.health().voters().size() + 1;
-        Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
-        var steps = new ArrayList<Step>();
-        steps.add(now.backup());
-        steps.add(joining.fence(stranger));
-        steps.addAll(joining.toVoter());
-        steps.add(now.verifyHealth(voters));
-        steps.addAll(joining.tidy());
+    static Plan plan(PlanContext now, String title, List<String> remarks, List<Joining> joinings) {
+        var places = joinings.stream().map(joining -> joining.place().focus()).toList();
+        var steps = new ArrayList<>(List.of(now.backup()));
+        steps.addAll(
+                new JoiningInTurn(now, places.stream().map(HostFocus::address).toList())
+                        .steps(joinings, Joining::toVoterAsNewcomer));
         var all = new ArrayList<>(remarks);
         now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more afterwards."));
         all.addAll(HostWarnings.of(now.seen()));
-        return now.plan(title, List.of(joining.place().focus()), all, steps);
+        return now.plan(title, places, all, steps);
+    }
+
+    static Planned unlessProxy(Refusals refusals, Joining joining, Function<Joining, Planned> plan) {
+        var host = joining.place().address();
+        return JoiningHost.notAProxy(joining.place()).isEmpty()
+                ? refusals.no(
+                        host + " is a proxy: its data directory holds `proxy`.",
+                        "Ask " + BotCommand.promoteProxy(host) + ".")
+                : plan.apply(joining);
     }
 
     /// Returns a remark if the member joins under a name that its own settings will change at its next restart.

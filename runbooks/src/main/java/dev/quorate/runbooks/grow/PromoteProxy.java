@@ -52,6 +52,6 @@ public final class PromoteProxy implements Runbook {
                                 "promote proxy " + address + " in " + now.ask().cluster(),
                                 List.of("Clients of the proxy at " + address
                                         + " get no answer until it has started as a member."),
-                                joining)));
+                                List.of(joining))));
     }
 }

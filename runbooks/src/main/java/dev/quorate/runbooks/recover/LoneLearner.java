@@ -140,11 +140,11 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         remarks.addAll(anew.bootWarnings());
         remarks.add(Plan.AFTERWARDS + "Restart every client that has a watch cache, such as kube-apiserver. " + at()
                 + " is the only member."
-                + others().stream()
-                        .findFirst()
-                        .map(next -> " Add the others one at a time. First ask "
-                                + BotCommand.add(next.address(), cluster.seen()) + ".")
-                        .orElse(" Ask " + BotCommand.DIAGNOSE + " how to add more."));
+                + (others().isEmpty()
+                        ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
+                        : " To bring the others back, ask "
+                                + BotCommand.add(
+                                        others().stream().map(EtcdHost::address).toList(), cluster.seen()) + "."));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
         return remarks;

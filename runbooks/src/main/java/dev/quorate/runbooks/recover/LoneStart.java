@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
@@ -146,7 +148,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     }
 
     private List<Step> stopping() {
-        return StaleMajority.by(ask, cluster).isPresent() ? givingUpTheMajority() : stoppingAll();
+        return StaleMajority.by(ask, cluster).map(this::givingUp).orElseGet(this::stoppingAll);
     }
 
     private List<Step> stoppingAll() {
@@ -164,16 +166,25 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// The majority serves, so it is touched only after the chosen member's files, at rest, have shown the reason
     /// again.
-    private List<Step> givingUpTheMajority() {
+    private List<Step> givingUp(StaleMajority majority) {
+        var allies = majority.allies(cluster).stream()
+                .map(one -> one.place().address())
+                .toList();
         var reason = new RecoveryCheck.DownWithMore(
                 chosen.log().member(),
                 at(),
-                others().stream().map(EtcdHost::address).toList());
+                others().stream()
+                        .map(EtcdHost::address)
+                        .filter(host -> !allies.contains(host))
+                        .toList());
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.hold(chosen.place(), Risk.DISASTER, reason));
         steps.add(VerifySteps.that(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
         steps.addAll(stoppingTheOthers());
         steps.add(VerifySteps.that(ask, COMPARE_ALL, reason, 120));
+        if (!allies.isEmpty()) {
+            steps.add(VerifySteps.that(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), allies), 120));
+        }
         return steps;
     }
 
@@ -251,6 +262,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 + String.join(
                         "; ", cluster.survivors().stream().map(Survivor::line).toList()) + ".");
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
+        if (StaleMajority.by(ask, cluster).isEmpty()) {
+            remarks.addAll(otherHistories());
+        }
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(remarks::add);
         panic().ifPresent(remarks::add);
@@ -278,6 +292,21 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
         return remarks;
+    }
+
+    /// A lower revision does not mean that the chosen member has all of the other's writes.
+    private List<String> otherHistories() {
+        return cluster.survivors().stream()
+                .filter(one -> !one.equals(chosen) && !one.isEmpty())
+                .filter(one -> one.hasBegunAfter(chosen)
+                        || Stream.of(one, chosen)
+                                .anyMatch(either -> !either.wasRemoved(cluster.seen())
+                                        && Obstacles.isRejectedByPeer(
+                                                either.place().address(), cluster.seen())))
+                .map(one -> "WARNING: " + one.place().address()
+                        + " may have served with another history, and may have writes of its own. That data is"
+                        + " neither used nor deleted.")
+                .toList();
     }
 
     /// Describes what `lost` does to members that are only unreachable.

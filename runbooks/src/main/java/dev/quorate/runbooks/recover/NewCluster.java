@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -106,6 +107,10 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
         var remarks = new ArrayList<String>();
         remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                 + ". You need not change `cluster-id` in my configuration.");
+        if (cluster.seen().clusterVersion().filter(version()::sameMinor).isEmpty()) {
+            remarks.add("The cluster will run etcd " + VersionStep.line(version())
+                    + ", which is installed. You cannot go back to an older etcd afterwards.");
+        }
         remarks.addAll(jump().remarks());
         return remarks;
     }

@@ -162,13 +162,17 @@ public final class RecoverCluster implements Runbook {
             return refusals.unclear(cluster.seen());
         }
 
-        if (StaleMajority.by(ask, cluster).isPresent()) {
-            return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
+        var stale = StaleMajority.by(ask, cluster);
+        if (stale.isPresent()) {
+            return unlessBehind(stale.get().allies(cluster), new LoneStart(ask, cluster, refusals, chosen.get()));
         }
         var whole = survivors.stream()
                 .filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen()))
+                .filter(one -> !Obstacles.isRejectedByPeer(one.place().address(), cluster.seen()))
                 .toList();
-        if (!cluster.isMajority(whole) || cluster.isOutvoted(survivors)) {
+        if (!cluster.isMajority(whole)
+                || cluster.isOutvoted(survivors)
+                || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasBegunAfter))) {
             return alone(ask, cluster, refusals, chosen.get());
         }
         var unknown = survivors.stream().filter(one -> one.extent().isEmpty()).findFirst();
@@ -212,18 +216,25 @@ public final class RecoverCluster implements Runbook {
         if (chosen.extent().isEmpty() && !others.isEmpty()) {
             return notComparable(refusals, chosen, others);
         }
+        return unlessBehind(others, new LoneStart(ask, cluster, refusals, chosen));
+    }
+
+    private static Planned unlessBehind(List<Survivor> others, LoneStart start) {
+        var chosen = start.chosen();
         return others.stream()
                 .filter(one -> one.isAheadOf(chosen))
                 .findFirst()
-                .<Planned>map(more -> refusals.no(
-                        more.place().address() + " holds more than "
-                                + chosen.place().address() + ": " + more.amount() + ", against " + chosen.amount()
-                                + ".",
-                        "Ask "
-                                + new LastResort(cluster.seen())
-                                        .recovery(more.place().address()) + ". If its data turns out to be"
-                                + " unusable, rename its `member` directory, keep it, and ask again."))
-                .orElseGet(() -> new LoneStart(ask, cluster, refusals, chosen).plan());
+                .<Planned>map(more -> start.refusals()
+                        .no(
+                                more.place().address() + " holds more than "
+                                        + chosen.place().address() + ": " + more.amount() + ", against "
+                                        + chosen.amount()
+                                        + ".",
+                                "Ask "
+                                        + new LastResort(start.cluster().seen())
+                                                .recovery(more.place().address()) + ". If its data turns out to be"
+                                        + " unusable, rename its `member` directory, keep it, and ask again."))
+                .orElseGet(start::plan);
     }
 
     private static Refusal notComparable(Refusals refusals, Survivor chosen, List<Survivor> others) {

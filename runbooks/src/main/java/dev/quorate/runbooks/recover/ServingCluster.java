@@ -42,7 +42,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 .map(host -> refusals.no(
                         "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
                                 + ".",
-                        "Keep etcd stopped there, and ask " + BotCommand.recover(host) + "."));
+                        "Keep etcd stopped there, and ask " + copies.remedy(host) + "."));
     }
 
     Optional<Refusal> refusal(Refusals refusals) {

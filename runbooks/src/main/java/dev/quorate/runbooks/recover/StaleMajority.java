@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.plan.Ask;
+import java.util.List;
 import java.util.Optional;
 
 /// A healthy majority that lacks data which one stopped member has. This happens when two hosts come back with empty
@@ -24,6 +25,16 @@ record StaleMajority(Survivor chosen, Copies copies) {
                 .filter(one -> Copies.isUnique(copies.standing(one.place().address())))
                 .findFirst()
                 .map(one -> new StaleMajority(one, copies));
+    }
+
+    /// Returns the other hosts that have data which the majority lacks. That they have the same is no reason to stop.
+    List<Survivor> allies(LostCluster cluster) {
+        return cluster.survivors().stream()
+                .filter(one -> !one.equals(chosen) && !one.isEmpty())
+                .filter(one -> Copies.isUnique(copies.standing(one.place().address()))
+                        || (one.log().cluster().equals(chosen.log().cluster())
+                                && !one.log().cluster().equals(copies.cluster().id())))
+                .toList();
     }
 
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.

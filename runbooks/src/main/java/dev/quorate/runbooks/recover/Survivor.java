@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -55,12 +56,18 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
                         && health.member(log.member()).filter(Member::learner).isPresent());
     }
 
-    /// Whether a member list that is not behind its data lacks it. Its id never starts again.
+    /// Whether a member list that is not behind its data lacks it. Its id never starts again. The list of a quorum is
+    /// of another history here, so its own counts.
     boolean wasRemoved(ClusterState seen) {
-        return new StartSafety(seen, StartRequest.toRejoin(place.address(), seen))
+        return seen.health() instanceof ClusterHealth.Clear
+                ? database()
+                        .map(DatabaseEnd::members)
+                        .filter(own -> !own.isEmpty()
+                                && own.stream().noneMatch(entry -> entry.id().equals(log.member())))
+                        .isPresent()
+                : new StartSafety(seen, StartRequest.toRejoin(place.address(), seen))
                         .defect()
-                        .equals(Optional.of(StartSafety.Defect.REMOVED))
-                && !(seen.health() instanceof ClusterHealth.Clear);
+                        .equals(Optional.of(StartSafety.Defect.REMOVED));
     }
 
     String line() {
@@ -104,6 +111,32 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     /// Whether this survivor is known to have data that the other lacks.
     boolean isAheadOf(Survivor other) {
         return isKnownTo(Copy::isAheadOf, other);
+    }
+
+    /// Whether it has writes of another history. A member that joined after the other's last write would be ahead.
+    boolean hasBegunAfter(Survivor other) {
+        return copy.isPresent()
+                && !isEmpty()
+                && !other.isEmpty()
+                && !isAheadOf(other)
+                && times().flatMap(DataTimes::born)
+                        .filter(born -> other.times()
+                                .filter(theirs -> born.isAfter(theirs.written())
+                                        || (born.equals(theirs.written())
+                                                && theirs.born()
+                                                        .filter(born::isAfter)
+                                                        .isPresent()
+                                                && other.isAheadOf(this)))
+                                .isPresent())
+                        .isPresent();
+    }
+
+    private Optional<DataTimes> times() {
+        return place.host()
+                .facts()
+                .data()
+                .flatMap(HostView.DataDirectory::times)
+                .filter(times -> !times.isOfACopy());
     }
 
     boolean lacksCommittedOf(Survivor other) {

@@ -24,7 +24,6 @@ import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SimplerRemedies;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,9 +74,7 @@ public final class ReplaceMembers implements Runbook {
                 + dead.stream().map(Member::where).collect(Collectors.joining(" and ")) + ".");
         var hosts = now.ask().targets("Y").isEmpty()
                 ? dead.stream().map(Succession::hostOf).toList()
-                : now.ask().targets("Y").stream()
-                        .map(target -> address(now, target))
-                        .toList();
+                : now.ask().targets("Y").stream().map(now::hostNamed).toList();
         return lists(refusals, dead, hosts)
                 .or(() -> first(dead, member -> notDead(now, refusals, member)))
                 .or(() -> first(dead, member -> new DataGuards(refusals, now).keeps(Succession.hostOf(member))))
@@ -93,15 +90,6 @@ public final class ReplaceMembers implements Runbook {
 
     private static <T> Optional<Refusal> first(List<T> all, Function<T, Optional<Refusal>> guard) {
         return all.stream().flatMap(one -> guard.apply(one).stream()).findFirst();
-    }
-
-    /// A new host may also be named as it calls itself.
-    private static Address address(PlanContext now, Target target) {
-        var named = now.hostNames().entrySet().stream()
-                .filter(host -> host.getValue().equalsIgnoreCase(target.word()))
-                .map(Map.Entry::getKey)
-                .toList();
-        return named.size() == 1 ? named.getFirst() : new Address(target.word());
     }
 
     private static Optional<Refusal> lists(Refusals refusals, List<Member> dead, List<Address> hosts) {
@@ -126,7 +114,7 @@ public final class ReplaceMembers implements Runbook {
             return Optional.of(refusals.no(
                     at + " answers, and this plan is for dead members.",
                     hosts.size() == 1 && now.health().healthy(member)
-                            ? "Ask " + BotCommand.move(at, address(now, hosts.getFirst()))
+                            ? "Ask " + BotCommand.move(at, now.hostNamed(hosts.getFirst()))
                                     + ". That adds the new host first."
                             : "Ask " + BotCommand.diagnose(at) + "."));
         }

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -22,6 +21,7 @@ import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
 import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.JoiningInTurn;
 import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -31,9 +31,7 @@ import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,25 +58,16 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
         for (var member : dead) {
             left = left.without(member.id());
         }
-        var survivors = left;
+        var turns = new JoiningInTurn(new PlanContext(now.ask(), now.seen(), left), hosts);
         return new Leftovers(now.ask(), now.seen())
                 .plan(touched, Arithmetic.of(now.health()))
                 .or(() -> dead.stream()
                         .flatMap(member -> cannotRetire(member).stream())
                         .findFirst())
-                .orElseGet(() -> joining(survivors, List.of()));
+                .orElseGet(() -> turns.plan(this::joining, joinings -> plan(turns, joinings)));
     }
 
-    /// Plans the next host's joining for the cluster as it will be by then, and at last the whole plan.
-    private Planned joining(ClusterHealth.Clear then, List<Joining> planned) {
-        if (planned.size() == hosts.size()) {
-            return plan(planned);
-        }
-        var host = hosts.get(planned.size());
-        var later = new PlanContext(now.ask(), now.seen(), then);
-        Function<Joining, Planned> next = joining -> joining(
-                with(then, joining),
-                Stream.concat(planned.stream(), Stream.of(joining)).toList());
+    private Planned joining(PlanContext later, Address host, Function<Joining, Planned> next) {
         return formerlyOn(host)
                 .map(member -> inPlace(later, member, next))
                 .orElseGet(() -> new JoiningHost(later, refusals, host).joining(Optional.empty(), next));
@@ -98,25 +87,6 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
                                 .<Planned>map(refusal -> refusal)
                                 .orElseGet(() -> Plans.joining(
                                         later, refusals, place, later.health().members(), url, next))));
-    }
-
-    /// Adds a planned member. Its id is made up: it only becomes a name in the next one's `initial-cluster`, of which
-    /// etcd compares the URLs.
-    private static ClusterHealth.Clear with(ClusterHealth.Clear then, Joining joining) {
-        var member = new Member(
-                new MemberId(then.members().size() + 1),
-                joining.place().unit().memberName(),
-                List.of(joining.peerUrl()),
-                List.of(),
-                false);
-        var health = new TreeMap<>(then.health());
-        health.put(
-                member.id(),
-                Objects.requireNonNull(
-                        health.get(then.healthyVoters().getFirst().id())));
-        var members = Stream.concat(then.members().stream(), Stream.of(member)).toList();
-        return new ClusterHealth.Clear(
-                then.id(), members, then.leader(), then.term(), then.revision(), then.alarms(), health);
     }
 
     private Optional<Member> formerlyOn(Address host) {
@@ -149,24 +119,14 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
         });
     }
 
-    private Plan plan(List<Joining> joinings) {
+    private Plan plan(JoiningInTurn turns, List<Joining> joinings) {
         var steps = new ArrayList<>(List.of(now.backup()));
         steps.addAll(leaving(joinings));
-        var voters = now.health().voters().size() - dead.size();
-        for (var joining : joinings) {
-            if (formerlyOn(joining.place().address()).isEmpty()) {
-                steps.add(joining.fence(new ClusterCheck.NobodyAt(joining.peerUrl())));
-                steps.addAll(joining.toVoter());
-            } else {
-                steps.addAll(joining.toVoterInItsPlace());
-            }
-            steps.add(now.verifyHealth(++voters));
-            steps.addAll(joining.tidy());
-            if (!joining.equals(joinings.getLast())) {
-                steps.add(steps.removeLast()
-                        .sealing("the new member on " + joining.place().address() + " stays"));
-            }
-        }
+        steps.addAll(turns.steps(
+                joinings,
+                joining -> formerlyOn(joining.place().address()).isEmpty()
+                        ? joining.toVoterAsNewcomer()
+                        : joining.toVoterInItsPlace()));
         var places = Stream.concat(
                 joinings.stream().map(Joining::place), dead.stream().flatMap(member -> retired(member).stream()));
         return now.plan(title(), places.map(EtcdHost::focus).toList(), remarks(), steps);

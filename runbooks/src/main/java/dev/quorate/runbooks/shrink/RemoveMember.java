@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
@@ -251,7 +252,7 @@ public final class RemoveMember implements Runbook {
                             warning + (ends.last().voters() == 2 ? " Losing either one stops the cluster." : ""))
                     .ifPresent(remarks::add);
         }
-        if (!member.started()) {
+        if (!member.started() && !Lineage.isFounder(member.id(), now.seen())) {
             remarks.add(member.where() + " was added and has never started.");
         }
         remarks.addAll(HostWarnings.of(now.seen()));

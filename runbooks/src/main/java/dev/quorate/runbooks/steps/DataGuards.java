@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -39,7 +38,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return refusals.because(
                 Copies.isUnique(copies.standing(host)),
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                "Do not start etcd there" + stopping(host) + ". Ask " + BotCommand.recover(host)
+                "Do not start etcd there" + stopping(host) + ". Ask " + copies.remedy(host)
                         + " to bring its data back. To give that data up instead, move " + directory(host)
                         + "/member away yourself and ask again.");
     }
@@ -128,7 +127,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return copies.unique().stream()
                 .filter(host -> !survivor.equals(Optional.of(host)))
                 .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and see " + BotCommand.recover(host) + ".")
+                        + ". Keep etcd stopped there, and see " + copies.remedy(host) + ".")
                 .toList();
     }
 

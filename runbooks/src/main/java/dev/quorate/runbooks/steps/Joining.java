@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The steps that make a host a member: from a fenced unit without data to a voter whose next restart needs none of
 /// our files. On versions with learners it joins as one, so that the quorum never depends on it before it is ready.
@@ -37,6 +38,12 @@ public record Joining(
     /// Stops and masks the unit. `before` is the check that justifies doing so.
     public Step fence(Check before) {
         return HostSteps.fence(place, Risk.CHANGING, before);
+    }
+
+    /// Like `toVoter`, for a host that is not a member and is not stopped yet.
+    public List<Step> toVoterAsNewcomer() {
+        return Stream.concat(Stream.of(fence(new ClusterCheck.NobodyAt(peerUrl))), toVoter().stream())
+                .toList();
     }
 
     /// Like `toVoter`, for a host whose old member was removed. That member's log is never put back.

@@ -21,6 +21,7 @@ import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,6 +72,15 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 .map(HostView.Reached.class::cast)
                 .collect(Collectors.toMap(
                         HostView.Reached::address, host -> host.facts().hostName()));
+    }
+
+    /// A new host may also be named as it calls itself.
+    public Address hostNamed(Target target) {
+        var named = hostNames().entrySet().stream()
+                .filter(host -> host.getValue().equalsIgnoreCase(target.word()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return named.size() == 1 ? named.getFirst() : new Address(target.word());
     }
 
     /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.

@@ -170,6 +170,41 @@ class NextStepTest {
     }
 
     @Test
+    void a_survivor_that_dies_in_a_recovery_is_started_again_by_the_retry_that_is_advised()
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            List.of(2, 3).forEach(bot.cluster::wipe);
+            bot.interceptor.before("Add", () -> bot.cluster.kill(1));
+
+            assertThat(follows(bot, "recover cluster from 10.0.1.1")).startsWith("needs a person: ");
+            assertThat(bot.answer("alice", "diagnose"))
+                    .containsSubsequence("It starts etcd on 10.0.1.1 again.", "retry ");
+
+            var told = bot.told();
+            bot.says("bob", "retry");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+        }
+    }
+
+    @Test
+    void a_survivor_that_loses_its_data_in_a_recovery_is_not_started_again() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            List.of(2, 3).forEach(bot.cluster::wipe);
+            bot.interceptor.before("Add", () -> {
+                bot.cluster.wipe(1);
+                bot.cluster.kill(1);
+            });
+
+            assertThat(follows(bot, "recover cluster from 10.0.1.1")).contains("10.0.1.1 needs a plan of its own.");
+
+            var told = bot.told();
+            bot.says("bob", "retry");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("needs a person: ");
+            assertThat(bot.record()).noneMatch(RunEvent.Repeated.class::isInstance);
+        }
+    }
+
+    @Test
     void two_members_that_still_have_data_are_replaced_in_one_plan() throws InterruptedException {
         try (var bot = new RehearsalBot(5)) {
             List.of(2, 4).forEach(bot.cluster::kill);

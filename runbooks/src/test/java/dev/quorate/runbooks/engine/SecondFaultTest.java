@@ -247,6 +247,7 @@ class SecondFaultTest {
         bot.interceptor.before("Add", () -> bot.interceptor.before("Add", () -> bot.stops("alice")));
         runs("recover cluster from 10.0.1.1", RunState.STOPPED);
         bot.cluster.kill(2);
+        bot.cluster.breakEtcd(2);
         bot.cluster.wipe(1);
 
         assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("It could take the place of an earlier voter");

@@ -13,9 +13,11 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
     private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
     private static final Pattern LONE_START = Pattern.compile("Writes that never reached (\\S+) will be lost");
     private static final Pattern STALE_MAJORITY = Pattern.compile("is not in the cluster afterwards");
-    private static final Pattern UNREACHED = Pattern.compile("only cut off by the network.* discards");
+    private static final Pattern GIVEN_UP =
+            Pattern.compile("only cut off by the network.* discards|That data is neither used nor deleted");
     private static final Pattern UPGRADE = Pattern.compile("The way back ends with|This plan ends an upgrade");
-    private static final Pattern NO_SPACE = Pattern.compile("raises? (the alarm )?NOSPACE");
+    private static final Pattern NO_SPACE =
+            Pattern.compile("raises? (the alarm )?NOSPACE|has a NOSPACE alarm.* the alarm stays");
     private static final String LIVE = " member";
 
     /// Returns those of the lost writes that the card announced.
@@ -26,8 +28,8 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
         return findSurvivor().map(host -> lost.minus(keptByRecovery(host))).orElse(Writes.NONE);
     }
 
-    boolean announcesUpgrade() {
-        return says(UPGRADE);
+    boolean announcesUpgradeTo(String version) {
+        return says(UPGRADE) || says(Pattern.compile("will run etcd " + Pattern.quote(version) + ","));
     }
 
     boolean announcesNoSpace() {
@@ -58,7 +60,7 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
         return says(STALE_MAJORITY)
                 || remarks.stream()
                         .anyMatch(remark -> remark.contains(host)
-                                && UNREACHED.matcher(remark).find());
+                                && GIVEN_UP.matcher(remark).find());
     }
 
     private boolean says(Pattern words) {

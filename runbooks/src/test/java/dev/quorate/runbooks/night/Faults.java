@@ -19,6 +19,8 @@ final class Faults {
     /// The card that the bot is running.
     private Optional<Card> running = Optional.empty();
 
+    private boolean isAfterFault;
+
     Faults(Stage stage, Room room, Judge judge, List<String> events) {
         this.stage = stage;
         this.room = room;
@@ -66,6 +68,7 @@ final class Faults {
         room.note("* " + fault + (hasLanded ? "" : " cannot happen"));
         if (hasLanded) {
             judge.noteFault(fault);
+            isAfterFault = !fault.kind().hitsBot();
             Optional.of(fault).filter(_ -> fault.kind().needsHands()).ifPresent(lasting::add);
             judge(Optional.empty());
         }
@@ -90,6 +93,10 @@ final class Faults {
 
     void bringBack(List<Integer> hosts) {
         events.add("by hand: BringBack");
+        mendHosts(hosts);
+    }
+
+    void mendHosts(List<Integer> hosts) {
         mend(fault -> hosts.contains(fault.host()));
     }
 
@@ -118,8 +125,11 @@ final class Faults {
         }
     }
 
+    /// What changes while a run only waits is a late effect of a fault.
     void inspect() {
-        judge(running);
+        var hasActed = room.hasBotActed();
+        judge(running.filter(_ -> hasActed || !isAfterFault));
+        isAfterFault &= !hasActed;
     }
 
     private void judge(Optional<Card> card) {

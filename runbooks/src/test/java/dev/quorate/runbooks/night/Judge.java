@@ -30,6 +30,10 @@ final class Judge {
     private Writes givenUp = Writes.NONE;
 
     private String version;
+    /// A new cluster has served before all of its members answered, so it has no version yet. Its first one is no
+    /// upgrade.
+    private boolean isUndecided;
+
     private boolean hasAlarm;
     private boolean hasLostDisk;
     /// A fault has left a member over its quota. That raises NOSPACE at the next quorum, whoever brings that about.
@@ -71,6 +75,7 @@ final class Judge {
         }
         excuseIf(isUpgraded(now), "faults alone made an upgrade final");
         excuseIf(isAlarmRaised(now), "faults alone raised NOSPACE");
+
         remember(now);
     }
 
@@ -87,8 +92,8 @@ final class Judge {
         if (!destroyed.minus(announced).isEmpty()) {
             violations.add("the bot destroyed the last copy of the writes " + destroyed.minus(announced));
         }
-        if (isUpgraded(now)) {
-            judge(card.announcesUpgrade(), "made an upgrade final");
+        if (isUpgraded(now) && !isUndecided) {
+            judge(card.announcesUpgradeTo(now.clusterVersion().orElseThrow()), "made an upgrade final");
         }
         if (isAlarmRaised(now) && isAlarmDue) {
             excuses.add("faults alone raised NOSPACE");
@@ -141,6 +146,8 @@ final class Judge {
             isAlarmDue &= !hasAlarm;
         });
         Optional.of(now).filter(this::isUpgraded).flatMap(Truth::clusterVersion).ifPresent(seen -> version = seen);
+        isUndecided =
+                now.clusterVersion().isEmpty() && (isUndecided || now.served().isPresent());
         last = now;
     }
 

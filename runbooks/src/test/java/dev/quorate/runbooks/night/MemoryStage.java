@@ -242,6 +242,12 @@ final class MemoryStage implements Stage {
         return machines.hostsIfAllServe();
     }
 
+    /// Each fault has had all its effects before the operator goes on.
+    @Override
+    public boolean changesByItself() {
+        return false;
+    }
+
     /// The bot gets no turn meanwhile, so that whatever follows from a fault is not mixed with its acts.
     private void awaitEffect() {
         var deadline = time.elapsed().plus(EFFECT);

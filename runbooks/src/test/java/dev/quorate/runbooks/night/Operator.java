@@ -55,12 +55,22 @@ public final class Operator {
                 followAdvice(answer.filter(line -> line.kind().equals("refusal") && !faults.hasStruckAfterwards()));
         events.add("commands: " + followed.size());
         faults.inspect();
+        letGoneHostsReturn();
         judge.excuses().forEach(excuse -> events.add("excused: " + excuse));
         return new Verdict(
                 night,
                 Stream.concat(judge.violations().stream(), deadEnd.stream()).toList(),
                 events,
                 room.transcript());
+    }
+
+    /// People can be wrong about a host that is gone for good. Only a majority of them could serve its old data.
+    private void letGoneHostsReturn() {
+        var gone = faults.away();
+        if (!gone.isEmpty() && 2 * gone.size() < night.cluster().members()) {
+            events.add("gone hosts return");
+            faults.mendHosts(gone);
+        }
     }
 
     private void saveSnapshot() {
@@ -111,6 +121,9 @@ public final class Operator {
             }
             var told = refusal.map(line -> instructionsIn(line.text())).orElse(List.of());
             var instructions = told.isEmpty() ? diagnose() : told;
+            if (instructions.isEmpty() && stage.changesByItself()) {
+                continue;
+            }
             if (instructions.isEmpty()) {
                 return Optional.of("dead end: the diagnosis says nothing to do");
             }
@@ -124,7 +137,7 @@ public final class Operator {
                 var answer = ORDER.matcher(command).matches() ? runs.order(command) : runs.ask(command);
                 events.add("advice: " + outcomeOf(answer));
                 refusal = answer.filter(line -> !line.kind().equals("run"));
-                if (refusal.isPresent() && instructions.size() == 1) {
+                if (refusal.isPresent() && instructions.size() == 1 && !stage.changesByItself()) {
                     return Optional.of("dead end: the bot offered `" + command + "` and refused it");
                 }
             }

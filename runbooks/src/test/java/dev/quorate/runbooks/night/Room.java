@@ -16,6 +16,7 @@ final class Room {
     private final Stage stage;
     private final List<String> transcript = new ArrayList<>();
     private int heard;
+    private boolean hasBotActed;
 
     Room(Stage stage) {
         this.stage = stage;
@@ -47,7 +48,17 @@ final class Room {
         }
     }
 
+    /// Whether the bot has told of an action since the last call.
+    boolean hasBotActed() {
+        var hasActed = hasBotActed;
+        hasBotActed = false;
+        return hasActed;
+    }
+
     private void record(Line line) {
+        hasBotActed |= line.kind().equals("step")
+                && (!List.of("waiting", "failed").contains(line.state())
+                        || line.text().contains("runs again"));
         if (++heard > MOST_LINES) {
             throw new IllegalStateException("the bot does not stop talking: " + line);
         }

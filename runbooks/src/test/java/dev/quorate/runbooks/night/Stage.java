@@ -40,6 +40,10 @@ public interface Stage extends AutoCloseable {
     /// none.
     Set<Integer> hostsIfAllServe();
 
+    /// Whether other members serve than at the last call of `hostsIfAllServe`, at once or within a short while. On
+    /// hosts, a member that has returned takes its time.
+    boolean changesByItself();
+
     /// Changes nothing, and may be called while a run is under way.
     Truth inspect();
 

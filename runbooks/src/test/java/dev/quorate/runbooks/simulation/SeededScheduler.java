@@ -1,11 +1,16 @@
 package dev.quorate.runbooks.simulation;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 
 /// Runs the threads of one bot process one at a time, on the thread that calls `take`, in an order drawn from the
 /// seed. The bot's virtual threads inherit the scheduler of the thread that created them, so the bot need not know. A
@@ -14,8 +19,13 @@ import java.util.concurrent.Executor;
 /// Java has no public way to give a virtual thread a scheduler, so its builder is opened. The build passes
 /// `--add-opens java.base/java.lang=ALL-UNNAMED` for this package.
 public final class SeededScheduler implements Executor {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
     private final Queue<Runnable> arriving = new ConcurrentLinkedQueue<>();
     private final List<Runnable> ready = new ArrayList<>();
+    /// The turns that have ended at a monitor, or have yielded, and have not arrived again.
+    private final Set<Runnable> blocked = new HashSet<>();
+
     private boolean dead;
 
     @Override
@@ -42,12 +52,39 @@ public final class SeededScheduler implements Executor {
     public boolean take(Random random) {
         for (var turn = arriving.poll(); turn != null; turn = arriving.poll()) {
             ready.add(turn);
+            blocked.remove(turn);
         }
         if (dead || ready.isEmpty()) {
             return false;
         }
-        ready.remove(random.nextInt(ready.size())).run();
+        var turn = ready.remove(random.nextInt(ready.size()));
+        turn.run();
+        if (EnumSet.of(Thread.State.BLOCKED, Thread.State.RUNNABLE)
+                .contains(threadOf(turn).getState())) {
+            blocked.add(turn);
+        }
         return true;
+    }
+
+    /// The JVM hands a free monitor to a waiting thread in real time, and simulated time must not pass meanwhile.
+    /// Returns whether a thread has become ready.
+    public boolean awaitMonitors() {
+        var deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!blocked.isEmpty() && arriving.isEmpty() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+        }
+        return !arriving.isEmpty();
+    }
+
+    /// A turn is a lambda that holds only its thread.
+    private static Thread threadOf(Runnable turn) {
+        try {
+            var field = turn.getClass().getDeclaredFields()[0];
+            field.setAccessible(true);
+            return (Thread) field.get(turn);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this Java does not tell the thread of a turn", e);
+        }
     }
 
     void die() {

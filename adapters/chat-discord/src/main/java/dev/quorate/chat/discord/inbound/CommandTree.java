@@ -59,6 +59,9 @@ final class CommandTree {
 
     private static final int MOST_ON_A_LEVEL = 25;
 
+    /// It would push a released name out of `more`. People type it, or press its button.
+    private static final String WITHOUT_ROOM = "add-members";
+
     /// Released both on top and under `more`.
     private static final String TWICE = "restore-cluster-from";
 
@@ -90,7 +93,7 @@ final class CommandTree {
 
     /// Returns the command to register in a guild. Throws if the commands do not fit even with the group.
     SlashCommandData data() {
-        Predicate<String> below = name -> !ON_TOP.contains(name) || name.equals(TWICE);
+        Predicate<String> below = name -> (!ON_TOP.contains(name) && !name.equals(WITHOUT_ROOM)) || name.equals(TWICE);
         var tooMany = byName.keySet().stream().filter(below).count() - MOST_ON_A_LEVEL;
         var onlyGlobal = GLOBAL.stream().limit(Math.max(0, tooMany)).toList();
         var more = subcommands(below.and(name -> !onlyGlobal.contains(name)));

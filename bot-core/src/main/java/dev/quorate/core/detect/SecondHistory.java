@@ -1,0 +1,81 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells which of two histories under one cluster id began with empty disks. It may have the higher revision, and
+/// still lacks all earlier keys.
+final class SecondHistory {
+    private SecondHistory() {}
+
+    /// Returns its hosts, if another host still has the first history. A move to new disks looks the same, so members
+    /// must also reject each other.
+    static List<Address> hosts(ClusterState seen) {
+        var voters = seen.voterHosts();
+        return seen.snapshots().stream()
+                .filter(_ -> voters.stream().anyMatch(host -> Obstacles.isRejectedByPeer(host, seen)))
+                .filter(snapshot -> voters.stream().anyMatch(host -> hasDataFromBefore(snapshot, host, seen)))
+                .flatMap(snapshot -> foundersAfter(snapshot, seen).stream())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys that
+    /// the second one lacks.
+    static List<Snapshot> snapshotsOfTheFirst(ClusterState seen) {
+        return seen.snapshots().stream()
+                .filter(snapshot -> !snapshot.is(Proof.Kind.DAMAGED)
+                        && snapshot.revision() > 1
+                        && foundersAfter(snapshot, seen).isPresent())
+                .sorted(Comparator.comparing(Snapshot::at).reversed())
+                .toList();
+    }
+
+    static boolean isFoundedAgain(ClusterState seen) {
+        return seen.snapshots().stream()
+                .anyMatch(snapshot -> foundersAfter(snapshot, seen).isPresent());
+    }
+
+    /// A cluster serves only once a majority of its founders runs. If their logs are younger than a snapshot, they have
+    /// begun again.
+    private static Optional<List<Address>> foundersAfter(Snapshot snapshot, ClusterState seen) {
+        var voters = seen.voterHosts();
+        return Optional.of(voters.stream()
+                        .filter(host -> isFoundedAfter(snapshot, host, seen))
+                        .toList())
+                .filter(founders -> 2 * founders.size() > voters.size());
+    }
+
+    private static boolean hasDataFromBefore(Snapshot snapshot, Address host, ClusterState seen) {
+        return born(host, seen).filter(snapshot.at()::isAfter).isPresent()
+                && Copy.on(host, seen)
+                        .filter(copy -> !copy.isEmpty() && !copy.isOutdatedBy(Copy.of(snapshot, seen.lineage())))
+                        .isPresent();
+    }
+
+    private static boolean isFoundedAfter(Snapshot snapshot, Address host, ClusterState seen) {
+        return born(host, seen).filter(snapshot.at()::isBefore).isPresent()
+                && data(host, seen)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> Lineage.isFounder(log.member(), seen))
+                        .isPresent();
+    }
+
+    private static Optional<Instant> born(Address host, ClusterState seen) {
+        return data(host, seen).flatMap(HostView.DataDirectory::times).flatMap(DataTimes::born);
+    }
+
+    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
+        return seen.facts(host).flatMap(HostView.Facts::data);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.runbooks.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Nights that are too rare for the usual count. Each names words of the bot, so that it fails if a change of the
+/// generator makes it another night.
+class HardNightsTest {
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        2921  | a restored member loses its disk before its start    | I have not started etcd on 10.0.1.4.
+        3226  | a restore is given up while it serves                | The restored cluster has had a leader
+        8112  | the survivor dies while a recovery is stopped        | has lost its effect and runs again
+        10888 | two empty members found a cluster beside the old one | etcd began there with an empty disk
+        11722 | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
+        28497 | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
+        32909 | a full database, and a member that began anew        | no quorum yet after this plan
+        44141 | two histories meet, and etcd panics                  | because its log has another history
+        45952 | two hosts have the data that the majority lacks      | run done: done: recover cluster prod-eu from 10.0.1.2
+        54354 | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
+        54355 | two histories have the same revision                 | may have served with another history
+        59853 | the second history has the higher revision           | Rebuild the cluster from 10.0.1.3
+        60330 | two cluster ids answer, and neither has a quorum     | No side takes writes.
+        65756 | only a removed member has the data                   | recover cluster from 10.0.1.1
+        80661 | three of five founders begin again                   | replace members 10.0.1.1,10.0.1.3
+        81158 | a joint start would overwrite the second history     | may have served with another history
+        88285 | one history begins in the second of another's end    | may have served with another history
+        93178 | a new cluster outgrows the snapshot of the old one   | Unless somebody went back on purpose
+        98981 | the member that an undo removes has become leader    | because the same obstacle is in its way
+        """)
+    void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
+        var night = Night.draw(seed);
+        try (var stage = new MemoryStage(night)) {
+            var verdict = Operator.play(night, stage);
+
+            assertThat(verdict.violations()).as(verdict::toString).isEmpty();
+            assertThat(verdict.toString()).as(what).contains(words);
+        }
+    }
+}
