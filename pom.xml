@@ -38,6 +38,8 @@
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
     <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- Error Prone needs Java 21 or newer and Maven may run on 17. The scripts run Maven on 25, and turn this off. -->
+    <maven.compiler.fork>true</maven.compiler.fork>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
@@ -58,15 +60,13 @@
     <!-- For each of those processes. It ends what JUnit does not time: constructors, dynamic tests, sources of arguments. -->
     <test.processSeconds>1800</test.processSeconds>
     <!--
-      "lab" marks tests that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
-      killed bots, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
+      "lab" marks tests that need root and real hosts, and "long" others that only a suite of deploy/test runs.
+      docs/development/testing.md has all tags.
     -->
     <test.groups/>
-    <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
-    <!--
-      A module whose tests silently vanish must not be green. To run one test and what it needs:
-      mvn -pl deploy -am test -Dtest=DoorsTest -Dtest.mustExist=false
-    -->
+    <test.sample>small</test.sample>
+    <test.excludedGroups>lab,long</test.excludedGroups>
+    <!-- A module whose tests silently vanish must not be green. -->
     <test.mustExist>true</test.mustExist>
   </properties>
 
@@ -534,8 +534,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Forked: Error Prone needs Java 21 or newer and Maven may run on 17. -->
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
@@ -599,7 +597,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.sample=${test.sample} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!--
               In the test's own thread JUnit could only interrupt at the deadline, and a blocked read ignores that.
@@ -715,7 +713,7 @@
         <lint.test>-proc:none</lint.test>
         <!-- Java's second compiler pays only in the slow tests, which take half as long with it. -->
         <test.compilers>1</test.compilers>
-        <test.excludedGroups>lab,flavors,long,crash,slow</test.excludedGroups>
+        <test.excludedGroups>lab,long,slow</test.excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -764,8 +762,7 @@
         <test.processSeconds>10800</test.processSeconds>
         <test.groups>lab</test.groups>
         <test.compilers>1</test.compilers>
-        <!-- What waits for minutes, or tells a story again on another kind of host: with -Dtest.excludedGroups= they are run too. -->
-        <test.excludedGroups>patient</test.excludedGroups>
+        <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -782,11 +779,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- A bot killed at every moment of a run: `mvn -Pcrash verify`. -->
+      <!-- A bot killed at some moments of each operation: `mvn -Pcrash verify`. -->
       <id>crash</id>
       <properties>
-        <test.groups>crash</test.groups>
-        <test.excludedGroups/>
+        <test.groups>crashes</test.groups>
+        <test.sample>large</test.sample>
+        <test.excludedGroups>lab,long</test.excludedGroups>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -797,6 +795,7 @@
         <test.deadline>2h</test.deadline>
         <test.processSeconds>28800</test.processSeconds>
         <test.groups>long</test.groups>
+        <test.sample>large</test.sample>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>

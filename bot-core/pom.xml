@@ -46,7 +46,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Fixtures for the tests of other modules: sample clusters, forwarding ports and the sender in virtual time. Contains no tests. -->
+          <!-- Fixtures for the tests of other modules: waits, sample clusters, forwarding ports and the sender in virtual time. Contains no tests. -->
           <execution>
             <id>scenes</id>
             <goals>
@@ -54,6 +54,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>dev/quorate/core/testing/*.class</include>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
                 <include>dev/quorate/core/delivery/*.class</include>

@@ -31,10 +31,15 @@
       <groupId>org.java-websocket</groupId>
       <artifactId>Java-WebSocket</artifactId>
     </dependency>
-    <!-- This module ships tests, so JUnit has compile scope here. Adapters depend on the module in test scope. -->
+    <!-- This module ships tests, so JUnit and the fixtures have compile scope here. Adapters depend on the module in test scope. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
+      <artifactId>bot-core</artifactId>
+      <type>test-jar</type>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
@@ -46,4 +51,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- A build without tests has no fixtures, and needs no contract. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

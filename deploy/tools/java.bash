@@ -40,10 +40,36 @@ need_tools() {
     fi
     have_java || stop 2 "a JDK 25 is needed, and I fetch one for Linux on amd64 only: install one (adoptium.net) and set JAVA_HOME."
   fi
-  # Maven finds an installed JDK by itself.
-  if [[ $jdk == "$tools"/* ]] || ! command -v java >/dev/null; then export JAVA_HOME=$jdk; fi
+  export JAVA_HOME=$jdk
   if ! command -v mvn >/dev/null; then
     fetch_tool maven-3.9.16 maven-3.9.16-ha770c72_0.conda 47251ad1bf1dd44ecc72f088ef12423af355eea717f92236708608b5809b3c61 opt/maven
     PATH=$tools/maven-3.9.16/bin:$PATH
   fi
+}
+
+# Runs Maven with the compiler in its own process, where it stays warm from module to module. Error Prone lives inside
+# the compiler, whose packages are closed.
+maven() {
+  local options=(
+    --add-exports=jdk.compiler/com.sun.tools.javac.{api,file,main,model,parser,processing,tree,util}=ALL-UNNAMED
+    --add-opens=jdk.compiler/com.sun.tools.javac.{code,comp}=ALL-UNNAMED
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m
+    # Warnings that nobody can act on: about the toolchain plug-in in a parallel build, and the schema of CycloneDX.
+    -Dorg.slf4j.simpleLogger.log.{org.apache.maven.lifecycle.internal.builder.BuilderCommon,com.networknt}=error -Djansi.noreset=true
+  )
+  MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" mvn -B -ntp -Dmaven.compiler.fork=false "$@"
+}
+
+# Reduces Maven's log to its warnings and errors, and a line for each module and each compilation.
+build_progress() {
+  local line since=$SECONDS
+  while IFS= read -r line; do
+    if [[ $line =~ ^\[INFO\]\ Building\ Quorate:\ ([a-z-]+).*(\[[0-9]+/[0-9]+\]) ]]; then
+      printf '%4d s  %s %s\n' $((SECONDS - since)) "${BASH_REMATCH[2]}" "${BASH_REMATCH[1]}"
+    elif [[ $line =~ ^\[INFO\]\ Compiling\ ([0-9]+\ source\ files?) ]]; then
+      printf '%4d s    compiling %s\n' $((SECONDS - since)) "${BASH_REMATCH[1]}"
+    elif [[ $line != '[INFO]'* ]]; then
+      say "$line"
+    fi
+  done
 }

@@ -47,14 +47,17 @@ find_tinyproxy() {
 # shellcheck source=deploy/tools/java.bash
 source "$root/deploy/tools/java.bash"
 
-await_bot() { # PROCESS LOG WORDS [SECONDS=60]: waits until the log contains WORDS
+# shellcheck source=deploy/tools/deadline.bash
+source "$root/deploy/tools/deadline.bash"
+
+await_bot() { # PROCESS LOG WORDS [SECONDS]: waits until the log contains WORDS
   local tenths
-  for ((tenths = 0; tenths < ${4:-60} * 10; tenths++)); do
+  for ((tenths = 0; tenths < ${4:-$wait_seconds} * 10; tenths++)); do
     grep -q "$3" "$2" && return
     kill -0 "$1" 2>/dev/null || break
     sleep 0.1
   done
-  stop 1 "the bot has ended, or did not get ready within ${4:-60} s; the end of its log:"$'\n'"$(tail -n 20 "$2")"
+  stop 1 "the bot has ended, or did not get ready within ${4:-$wait_seconds} s; the end of its log:"$'\n'"$(tail -n 20 "$2")"
 }
 
 # Succeeds if the jars exist and none of their sources is newer.
@@ -67,6 +70,6 @@ is_built() {
 # Builds without the linters. They take most of the time, and deploy/test runs them.
 build() {
   is_built && return
-  say "building ..."
-  (cd "$root" && mvn -q -B -ntp -Pquick -Denforcer.skip -Dmaven.test.skip=true package) || stop 1 "the build failed; its messages are above."
+  say "building Quorate; the first time, Maven also downloads its libraries"
+  (cd "$root" && maven -T 2 -Pquick -Denforcer.skip -Dmaven.test.skip=true package) | build_progress || stop 1 "the build failed; its messages are above."
 }

@@ -33,13 +33,13 @@ fault damage-wal wal-damaged advice='replace member 10.0.1.2'
 fault lose-database database-missing advice='replace member 10.0.1.2'
 
 on_lab 3 --flavor kubespray --etcd 3.6.17
-fault close-peer-port peer-port-blocked before=shorten_logs after=fall_behind wait=40
+fault close-peer-port peer-port-blocked before=shorten_logs after=fall_behind
 fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'
 
 on_lab 1 --flavor kubeadm --tls
 fault break-manifest manifest-broken host=1
 fault break-kubelet kubelet-down host=1
-fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest' wait=60
+fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest'
 
 # A closed peer port harms a member only when it needs a snapshot from the leader.
 shorten_logs() {

@@ -17,8 +17,8 @@ fault few-descriptors too-many-open-files
 fault long-defrag defragmenting
 fault slow-watcher watchers-slow
 fault starve-cpu cpu-starved before=make_leader
-fault lossy-link network-slow wait=60
-fault slow-disk disk-slow wait=60
+fault lossy-link network-slow
+fault slow-disk disk-slow
 
 on_lab 3 --flavor patroni
 fault fill-quota 'quota-exceeded never-compacted'

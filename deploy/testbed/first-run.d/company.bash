@@ -34,7 +34,7 @@ in_chat() { # [PERSON TEXT]
 }
 
 await_in_chat() { # PATTERN: prints what matches
-  local until=$((SECONDS + 180))
+  local until=$((SECONDS + wait_seconds))
   until grep -oE -- "$1" <<<"$(in_chat)"; do
     ((SECONDS < until)) || stop 1 "expected '$1' in the chat, which has: $(in_chat)"$'\n'"$(on_bot sudo journalctl -u quorate -n 30)"
     sleep 0.5

@@ -35,6 +35,8 @@ holder() { head -n 1 "$(cgroup_of holder)/cgroup.procs" 2>/dev/null | grep .; }
 
 is_apart() { [[ -e /run/quorate-lab-apart/$name.ready ]] && holder >/dev/null; }
 
+is_apart_or_ended() { is_apart || ! has_processes holder; }
+
 begin_apart() { # NAME
   local log=/run/quorate-lab-apart/$1.log once
   mkdir -p /run/quorate-lab-apart
@@ -44,7 +46,9 @@ begin_apart() { # NAME
     rm -f "/run/quorate-lab-apart/$1.ready"
     make_cgroup commands
     launch holder "$log" unshare --mount --propagation private "$parts/stay-apart" "$1" "$apart_name" "$way_out"
-    await 10 is_apart || fail "This machine gives no lab a network of its own: $(tail -n 1 "$log")"
+    # Waits on only while the holder lives, so that a machine without namespaces is told soon.
+    await_at_most 10 is_apart || await is_apart_or_ended || true
+    is_apart || fail "This machine gives no lab a network of its own: $(tail -n 1 "$log")"
   fi
   exec {once}>&-
 }

@@ -144,7 +144,7 @@ break_by_damage_wal() {
 break_by_lose_database() {
   needs_plain_unit
   as_root_on "$1" 'set_unit [Service] Environment=ETCD_SNAPSHOT_COUNT=2; systemctl restart "$unit"'
-  await 20 has_taken_snapshot "$1" || fail "etcd on $(name_of "$1") takes no snapshot"
+  await has_taken_snapshot "$1" || fail "etcd on $(name_of "$1") takes no snapshot"
   cause "$1" lose-database "member/snap/db is gone" \
     'stop; mv "$data/member/snap/db" "$kept/"; start' \
     'stop; mv "$kept/db" "$data/member/snap/"'
@@ -171,7 +171,7 @@ break_by_remove_member() {
   local id
   id=$(etcdctl_in_host "$1" member list | awk -F', ' -v url="//$(advertised_host "$1"):" 'index($4, url) { print $1 }')
   # etcd refuses that in the first seconds after a member has connected.
-  await 20 etcdctl_in_host "$(($1 % choice[hosts] + 1))" member remove "$id" >/dev/null 2>&1 || fail "etcd does not remove $(name_of "$1")"
+  await etcdctl_in_host "$(($1 % choice[hosts] + 1))" member remove "$id" >/dev/null 2>&1 || fail "etcd does not remove $(name_of "$1")"
   as_root_on "$1" 'stop; start'
   say "removed the member on $(name_of "$1") from the cluster, and started etcd there again with its data"
 }

@@ -35,11 +35,11 @@ kill_cgroup() { # NAME
     echo 1 >"$cgroup/cgroup.kill"
   else
     # For kernels before 5.14. Repeats, because a process may fork between the listing and the kill.
-    await 10 kill_pids_of "$1" || true
+    await kill_pids_of "$1" || true
   fi
   # The cgroup stays frozen after its processes die, and would freeze the next ones.
   thaw_cgroup "$1"
-  await 10 has_no_processes "$1" || fail "Processes in $cgroup do not die."
+  await has_no_processes "$1" || fail "Processes in $cgroup do not die."
   # Linux 6.18 immediately kills a process that is cloned into a cgroup whose kill count differs from that of its
   # parent's cgroup. That hits the services of systemd 257 if a cgroup from the previous boot remains.
   find "$cgroup" -depth -type d -exec rmdir {} + 2>/dev/null || true
@@ -63,7 +63,7 @@ remove_cgroups() {
 
 freeze_cgroup() {
   echo 1 >"$(cgroup_of "$1")/cgroup.freeze"
-  await 10 is_frozen "$1" || fail "$1 does not freeze."
+  await is_frozen "$1" || fail "$1 does not freeze."
 }
 
 thaw_cgroup() { echo 0 >"$(cgroup_of "$1")/cgroup.freeze"; }

@@ -20,8 +20,8 @@ launch_discovery() {
 new_discovery_token() { # SIZE
   local token
   token=$(random_hex 16)
-  await 20 discovery_is_healthy || fail "The discovery service does not start; see $state/discovery.log"
-  curl --silent --fail --max-time 5 --noproxy '*' --output /dev/null --request PUT --data "value=$1" "$(discovery_url "$token")/_config/size" \
+  await discovery_is_healthy || fail "The discovery service does not start; see $state/discovery.log"
+  curl --silent --fail --max-time "$wait_seconds" --noproxy '*' --output /dev/null --request PUT --data "value=$1" "$(discovery_url "$token")/_config/size" \
     || fail "The discovery service took no token; see $state/discovery.log"
   echo "$token"
 }

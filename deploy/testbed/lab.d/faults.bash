@@ -44,7 +44,7 @@ break_by_kill() {
 kill_etcd() {
   in_host "$1" sh -c 'systemctl kill --signal=KILL "$1"; systemctl stop "$1"' sh "$etcd_unit"
   etcd_is_not_running "$1" || signal_etcd "$1" KILL
-  await 5 etcd_is_not_running "$1" || fail "etcd on $(name_of "$1") does not die"
+  await etcd_is_not_running "$1" || fail "etcd on $(name_of "$1") does not die"
 }
 
 break_by_wipe() {
@@ -83,7 +83,7 @@ make_etcd_grow() { # HOST
   value=$(head -c 60000 /dev/zero | tr '\0' x)
   for _ in {1..10}; do
     (put_key lab/filler "$value") 2>/dev/null || break
-    ! await 1 etcd_is_not_running "$1" || break
+    ! await_at_most 1 etcd_is_not_running "$1" || break
   done
   (etcdctl_on_healthy_host del lab/filler) >/dev/null 2>&1 || true
   if etcd_is_healthy "$1"; then
@@ -112,7 +112,7 @@ break_by_reboot() {
   power_off "$1"
   power_on "$1"
   say "power-cycled $(name_of "$1")"
-  is_cut_off "$1" || await 30 takes_logins "$1" || fail "sshd on $(name_of "$1") takes no login after 30 s"
+  is_cut_off "$1" || await takes_logins "$1" || fail "sshd on $(name_of "$1") takes no login after $wait_seconds s"
 }
 
 break_by_stop_etcd() {
@@ -185,7 +185,7 @@ mend_host() { # HOST
   end_sickness "$1"
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi
-  await 30 takes_logins "$1" || say "$name: takes no login after 30 s"
+  await takes_logins "$1" || say "$name: takes no login after $wait_seconds s"
   end_causes "$1"
 }
 
@@ -203,6 +203,9 @@ let_proxy_start() { # HOST
   say "$(name_of "$1"): removed the empty member/ that kept the proxy from starting"
 }
 
+# Some members cannot come back, so this wait may expire. A caller that needs a healthy member waits for it itself.
+comeback_seconds=20
+
 report_etcd() { # HOST
   local name
   name=$(name_of "$1")
@@ -210,9 +213,9 @@ report_etcd() { # HOST
     say "$name: spare"
   elif has_no_data "$1"; then
     say "$name: its data is wiped, which only replacing the member mends"
-  elif await 20 is_healthy_once_disarmed "$1"; then
+  elif await_at_most "$comeback_seconds" is_healthy_once_disarmed "$1"; then
     say "$name: $(voting_or_proxying "$1")"
   else
-    say "$name: not healthy after 20 s: $(unit_state "$1")"
+    say "$name: not healthy after $comeback_seconds s: $(unit_state "$1")"
   fi
 }

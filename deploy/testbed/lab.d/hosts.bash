@@ -178,10 +178,12 @@ leader_of() { # HOST
 }
 
 in_host() { # HOST COMMAND...
-  local leader host=$1
+  local leader host=$1 seconds=$wait_seconds
   shift
   leader=$(leader_of "$host") || return 1
-  timeout 20 nsenter --target "$leader" --mount --uts --ipc --net --pid --cgroup \
+  # The systemd of a frozen host never answers.
+  ! is_frozen "node$host" || seconds=20
+  timeout "$seconds" nsenter --target "$leader" --mount --uts --ipc --net --pid --cgroup \
     -- env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C "$@" </dev/null
 }
 
@@ -202,11 +204,14 @@ is_idle_spare() { # HOST
     && [[ $(in_host "$1" systemctl show "$etcd_unit" -p ActiveState --value 2>/dev/null) =~ ^(in)?active$ ]]
 }
 
-log_in() { # HOST [COMMAND...]
-  local host=$1
-  shift
+# For a host that may not answer at all.
+login_probe_seconds=2
+
+log_in() { # HOST CONNECT-SECONDS [COMMAND...]
+  local host=$1 seconds=$2
+  shift 2
   ssh -F /dev/null -b "$(own_address)" -i "$state/id_ed25519" -o IdentitiesOnly=yes -o UserKnownHostsFile="$state/known_hosts" \
-    -o StrictHostKeyChecking=yes -o BatchMode=yes -o ConnectTimeout=2 -o LogLevel=ERROR "core@$(address_of "$host")" "$@"
+    -o StrictHostKeyChecking=yes -o BatchMode=yes -o ConnectTimeout="$seconds" -o LogLevel=ERROR "core@$(address_of "$host")" "$@"
 }
 
-takes_logins() { log_in "$1" true </dev/null >/dev/null 2>&1; }
+takes_logins() { log_in "$1" "$login_probe_seconds" true </dev/null >/dev/null 2>&1; }

@@ -171,19 +171,19 @@ listed() { # CONDITION FORMAT: the comma-separated hosts that meet CONDITION
 await_members() {
   local host
   for host in $(all_hosts); do
-    ! is_member "$host" || await 60 is_voting "$host" \
-      || fail "etcd on $(name_of "$host") is not healthy after 60 s; see $(directory_of "$host")/console.log and deploy/lab status"
+    ! is_member "$host" || await is_voting "$host" \
+      || fail "etcd on $(name_of "$host") is not healthy after $wait_seconds s; see $(directory_of "$host")/console.log and deploy/lab status"
   done
 }
 
 await_hosts() { # START-MS
   local host
   for host in $(all_hosts); do
-    ! is_proxy "$host" || await 60 is_proxying "$host" || fail "etcd on $(name_of "$host") is no proxy after 60 s; see $(directory_of "$host")/console.log"
+    ! is_proxy "$host" || await is_proxying "$host" || fail "etcd on $(name_of "$host") is no proxy after $wait_seconds s; see $(directory_of "$host")/console.log"
   done
   say "etcd healthy on all after $(since "$1")"
   for host in $(all_hosts); do
-    await 30 takes_logins "$host" || fail "sshd on $(name_of "$host") takes no login after 30 s; see $(directory_of "$host")/console.log"
+    await takes_logins "$host" || fail "sshd on $(name_of "$host") takes no login after $wait_seconds s; see $(directory_of "$host")/console.log"
   done
   say "ssh answers on all after $(since "$1")"
 }

@@ -24,7 +24,7 @@ lab_load() { # start | stop | run | burst COUNT [HOST] | check | served
 start_load() {
   touch "$(load_log)"
   has_processes load || launch load "$state/load.log" "$here/lab" load run
-  await 10 has_processes load || fail "The load does not start; see $state/load.log"
+  await has_processes load || fail "The load does not start; see $state/load.log"
   say "clients write through all members; what etcd acknowledged is in $(load_log)"
 }
 
@@ -128,7 +128,7 @@ check_load() { # true when each member has every logged write, under the revisio
   logged=$(cut -d' ' -f1,2 "$(load_log)" | sort)
   members=$(listed_members)
   for host in $members; do
-    if await 5 has_logged_writes "$host"; then
+    if has_logged_writes "$host" || { is_unharmed "$host" && await has_logged_writes "$host"; }; then
       say "$(name_of "$host"): has all $(wc -l <<<"$logged") acknowledged writes"
     else
       say "$(name_of "$host"): $lacking"

@@ -13,7 +13,7 @@ id_of_member() { # HOST
 
 # etcd refuses a change until all members have been connected for five seconds.
 change_members() { # ARGUMENT...
-  await 20 etcdctl_on_healthy_host member "$@" >/dev/null 2>&1 || fail "etcd refuses: member $*"
+  await etcdctl_on_healthy_host member "$@" >/dev/null 2>&1 || fail "etcd refuses: member $*"
 }
 
 break_by_wrong_peer_url() {
@@ -31,7 +31,7 @@ break_by_old_address() {
 }
 
 break_by_add_absent_voter() {
-  await 20 etcdctl_in_host "$1" member add absent "--peer-urls=$(peer_url_at "$(absent_address)")" >/dev/null 2>&1 || fail "etcd refuses the add"
+  await etcdctl_in_host "$1" member add absent "--peer-urls=$(peer_url_at "$(absent_address)")" >/dev/null 2>&1 || fail "etcd refuses the add"
   say "added a voter at $(absent_address), where no host is; it counts for the quorum"
 }
 
@@ -64,13 +64,13 @@ break_by_own_cluster() {
     chown -R --reference="$2" "$2/member" ${4:+"$4"}' sh "$tool" "$etcd_data" "$url" "${etcd_log:-}" >/dev/null 2>&1 \
     || fail "the snapshot could not be restored on $(name_of "$1")"
   in_host "$1" systemctl start --no-block "$etcd_unit"
-  await 20 etcd_is_healthy "$1" || fail "etcd on $(name_of "$1") does not come up"
+  await etcd_is_healthy "$1" || fail "etcd on $(name_of "$1") does not come up"
   say "restored a snapshot on $(name_of "$1") alone; it runs as a cluster of its own"
 }
 
 break_by_uninstall() {
   if [[ $etcd_unit == kubelet.service ]]; then
-    in_host "$1" timeout 100 kubeadm reset --force >/dev/null 2>&1 || fail "kubeadm reset failed on $(name_of "$1")"
+    in_host "$1" kubeadm reset --force >/dev/null 2>&1 || fail "kubeadm reset failed on $(name_of "$1")"
   else
     kill_etcd "$1"
     # shellcheck disable=SC2016  # the host expands it

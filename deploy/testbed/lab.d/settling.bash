@@ -19,7 +19,7 @@ hasten_restart() { # HOST
 # Without a quorum there is no leader to wait for, so the deadline is no failure.
 await_elections() { through "$(all_hosts)" await_leader; }
 
-await_leader() { await "$election_seconds" needs_no_election "$1" || true; } # HOST
+await_leader() { await_at_most "$election_seconds" needs_no_election "$1" || true; } # HOST
 
 needs_no_election() { etcd_is_not_running "$1" || is_cut_off "$1" || is_current "$1"; } # HOST
 

@@ -35,7 +35,7 @@ delay_calls() { # HOST CALL HOW
   command -v strace >/dev/null || fail "This fault needs strace."
   pid=$(etcd_pid "$1")
   launch "delay$1" "$(directory_of "$1")/strace.log" timeout 3600 strace -f -qq -o /dev/null -e "trace=$2" -e "inject=$2:$3" -p "$pid"
-  await 10 is_traced "$pid" || fail "strace does not attach; see $(directory_of "$1")/strace.log"
+  await is_traced "$pid" || fail "strace does not attach; see $(directory_of "$1")/strace.log"
 }
 
 is_traced() { ! grep -q '^TracerPid:.0$' "/proc/$1/task"/*/status; }
@@ -80,7 +80,7 @@ in_network_of() { nsenter --target "$(leader_of "$1")" --net -- "${@:2}"; } # HO
 break_by_flap_leader() {
   local host
   for _ in 1 2 3 4; do
-    await 20 leading_host >/dev/null || fail "Nobody leads; see deploy/lab status"
+    await leading_host >/dev/null || fail "Nobody leads; see deploy/lab status"
     host=$(leading_host)
     signal_etcd "$host" STOP
     sleep 3
@@ -151,7 +151,7 @@ break_by_fill_quota() {
   local directory=/run/systemd/system/$etcd_unit.d
   in_host "$1" sh -c 'mkdir -p "$1" && printf "[Service]\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=8000000\n" >"$1/lab-quota.conf" && systemctl daemon-reload' sh "$directory"
   restart_etcd "$1"
-  await 30 etcd_is_healthy "$1" || fail "etcd on $(name_of "$1") does not come back"
+  await etcd_is_healthy "$1" || fail "etcd on $(name_of "$1") does not come back"
   for _ in {1..60}; do put_large "$1" lab/status 300000 || break; done
   [[ -n $(alarms_on "$1") ]] || fail "etcd on $(name_of "$1") takes its quota from elsewhere"
   say "gave $(name_of "$1") a quota of 8 MB, and rewrote one key until it was reached"

@@ -81,7 +81,11 @@ lab_ssh() { # HOST [COMMAND...]
   local host
   host=$(host_number "$1")
   shift
-  log_in "$host" "$@"
+  if has_power "$host" && ! is_frozen "node$host" && ! is_cut_off "$host"; then
+    log_in "$host" "$wait_seconds" "$@"
+  else
+    log_in "$host" "$login_probe_seconds" "$@"
+  fi
 }
 
 lab_etcdctl() { # HOST ARGUMENT...
@@ -111,15 +115,31 @@ etcdctl_on_healthy_host() {
 
 put_key() { etcdctl_on_healthy_host put -- "$1" "$2" >/dev/null; }
 
+is_unharmed() { ! etcd_is_not_running "$1" && [[ $(faults_of "$1") == - ]]; } # HOST
+
+# Sets `found` to a healthy host. Also true without one, if too few members are unharmed to expect one.
+finds_host_or_cannot() {
+  local host unharmed=0
+  ! found=$(healthy_host 2>/dev/null) || return 0
+  for host in $(all_hosts); do ! is_unharmed "$host" || unharmed=$((unharmed + 1)); done
+  ((unharmed * 2 <= choice[members]))
+}
+
+etcdctl_once_healthy() { # ARGUMENT...
+  local found=''
+  await finds_host_or_cannot && [[ -n $found ]] || fail "No host answers as healthy; see deploy/lab status"
+  etcdctl_in_host "$found" "--dial-timeout=${wait_seconds}s" "--command-timeout=${wait_seconds}s" "$@"
+}
+
 lab_put() { # KEY VALUE
   need_lab
-  put_key "$1" "$2"
+  etcdctl_once_healthy put -- "$1" "$2" >/dev/null
 }
 
 lab_get() { # KEY
   need_lab
   local answer
-  answer=$(etcdctl_on_healthy_host get -- "$1")
+  answer=$(etcdctl_once_healthy get -- "$1")
   [[ -n $answer ]] || fail "There is no key '$1'."
   # The key is on one line, and the value follows below it.
   answer=${answer#"$1"}

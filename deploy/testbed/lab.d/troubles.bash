@@ -33,7 +33,7 @@ remove_firewalls() {
 
 break_by_slow() {
   is_slow "$1" || launch "slow$1" "$(directory_of "$1")/stall.log" "$parts/stall" "$(cgroup_of "node$1")"
-  await 10 is_slow "$1" || fail "etcd on $(name_of "$1") cannot be slowed; see $(directory_of "$1")/stall.log"
+  await is_slow "$1" || fail "etcd on $(name_of "$1") cannot be slowed; see $(directory_of "$1")/stall.log"
   say "etcd on $(name_of "$1") now stalls for 2.5 s of every 10 s"
 }
 
@@ -88,7 +88,7 @@ end_trouble() { # HOST FAULT
     power-off)
       ! has_power "$1" || return 0
       power_on "$1"
-      is_cut_off "$1" || await 30 takes_logins "$1" || fail "sshd on $(name_of "$1") takes no login after 30 s"
+      is_cut_off "$1" || await takes_logins "$1" || fail "sshd on $(name_of "$1") takes no login after $wait_seconds s"
       say "$(name_of "$1"): switched on"
       ;;
     alarm-nospace | alarm-corrupt) disarm "$1" || fail "etcd on $(name_of "$1") disarms no alarm; that needs a quorum, see deploy/lab status" ;;

@@ -20,7 +20,10 @@ since() { # START-MS: the elapsed seconds, with one decimal
   printf '%d.%d s' $((ms / 1000)) $((ms % 1000 / 100))
 }
 
-await() { # SECONDS COMMAND...: succeeds once the command does, fails at the deadline
+await() { await_at_most "$wait_seconds" "$@"; } # COMMAND...: for what must happen
+
+# For what may never happen.
+await_at_most() { # SECONDS COMMAND...: succeeds once the command does, fails at the deadline
   local deadline=$(($(now_ms) + $1 * 1000))
   shift
   until "$@"; do

@@ -10,15 +10,15 @@ tell() { printf '\n%s  %s\n' "$(date -u +%T)" "$*"; }
 
 wrong() { stop 1 "WRONG: $1"; } # WHY
 
-awaits() { # SECONDS WHAT COMMAND...
-  local until=$((SECONDS + $1))
-  until "${@:3}"; do
-    ((SECONDS < until)) || wrong "waited $1 s in vain for $2."
+awaits() { # WHAT COMMAND...
+  local until=$((SECONDS + wait_seconds))
+  until "${@:2}"; do
+    ((SECONDS < until)) || wrong "waited $wait_seconds s in vain for $1."
     sleep 0.5
   done
 }
 
-fetch() { curl -sf -m 10 --noproxy '*' "$@"; }
+fetch() { curl -sf -m "$wait_seconds" --noproxy '*' "$@"; }
 
 set_stage() {
   work=$(mktemp -d /tmp/quorate-night.XXXXXX)
@@ -31,7 +31,7 @@ set_stage() {
   start_prometheus
   listen
   sign_in
-  awaits 90 "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{state="healthy"} == 1'
+  awaits "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{state="healthy"} == 1'
 }
 
 end_night() {
@@ -53,7 +53,7 @@ YAML
   "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   bot=$!
   started+=("$bot")
-  awaits 240 "/readyz" fetch -o /dev/null "http://$bot_address/readyz"
+  awaits "/readyz" fetch -o /dev/null "http://$bot_address/readyz"
 }
 
 # It repeats each alert every 20 s, which must not show in the room.
@@ -73,7 +73,7 @@ YAML
     "$("$root/deploy/tools/prometheus-binary" prometheus-alertmanager)" --config.file="$work/alertmanager.yaml" --storage.path="$work/alertmanager" \
     --web.listen-address=$alertmanager_address --cluster.listen-address= >"$work/alertmanager.log" 2>&1 &
   started+=($!)
-  awaits 30 Alertmanager fetch -o /dev/null "http://$alertmanager_address/-/ready"
+  awaits Alertmanager fetch -o /dev/null "http://$alertmanager_address/-/ready"
 }
 
 # The rule waits for 30 s, so that the first message is the watch's own.
@@ -111,7 +111,7 @@ listen() {
     "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >"$work/room.json" &
   listener=$!
   started+=("$listener")
-  awaits 60 "carol in the room" grep -qs carol "$work/room.json"
+  awaits "carol in the room" grep -qs carol "$work/room.json"
 }
 
 # Prints the newest version of a message of the watch in one of these states. The last line may be half written.

@@ -35,11 +35,11 @@ start_apiserver() {
     --service-account-key-file="$work/accounts.key" --service-account-signing-key-file="$work/accounts.key" >"$work/apiserver.log" 2>&1 </dev/null &
   apiserver=$!
   disown
-  within 180 kube /readyz || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
+  await kube /readyz || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
 }
 
 kube() { # PATH CURL-OPTION...
-  curl --silent --show-error --fail-with-body --max-time 20 --noproxy '*' --cacert "$work/apiserver.crt" \
+  curl --silent --show-error --fail-with-body --max-time "$wait_seconds" --noproxy '*' --cacert "$work/apiserver.crt" \
     --header "Authorization: Bearer $token" "${@:2}" "https://10.0.1.254:6443$1"
 }
 
@@ -104,7 +104,7 @@ try_kubernetes() {
   # The node has neither a pod network nor controllers of cgroups.
   apply "$ours" <<<'{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "quorate"}}'
   pod_of_the_manifest | jq '.spec += {nodeName: "node2", hostNetwork: true} | del(.spec.containers[].resources)' | apply "$ours/pods/quorate-0"
-  within 180 pod_is_ready || stop 1 "the pod did not get ready: $(kube "$ours/events" | jq -r '.items[].message'; cat "$bot_root"/var/log/pods/quorate_*/*/*.log)"
+  await pod_is_ready || stop 1 "the pod did not get ready: $(kube "$ours/events" | jq -r '.items[].message'; cat "$bot_root"/var/log/pods/quorate_*/*/*.log)"
   container=$(kube "$ours/pods/quorate-0" | jq -r '.status.containerStatuses[0].containerID | ltrimstr("containerd://")')
   expect_a_working_bot sudo ctr -n k8s.io tasks exec --exec-id '$RANDOM' "$container" quorate
   kill -9 "$apiserver"

@@ -18,7 +18,7 @@ lend_rpm() {
 }
 
 tell_memory() {
-  within 300 on_bot "sudo journalctl -u quorate | grep ' warm after '" || stop 1 "the bot did not get warm."
+  await on_bot "sudo journalctl -u quorate | grep ' warm after '" || stop 1 "the bot did not get warm."
   # Java hands freed memory back every five seconds.
   sleep 6
   say "memory when idle, with TLS and the console: $(on_bot 'ps -o rss= -u quorate' | awk '{ print int($1 / 1024) }') MiB"

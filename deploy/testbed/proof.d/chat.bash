@@ -5,8 +5,8 @@
 declare -A typing=() hearing=()
 
 open_chat() { # PERSON
-  local open waiting=(--timeout 400)
-  [[ $1 != alice ]] || waiting=(--no-wait --timeout 120)
+  local open waiting=(--timeout "$((300 + wait_seconds))")
+  [[ $1 != alice ]] || waiting=(--no-wait --timeout "$wait_seconds")
   mkfifo "$lab/heard.$1"
   exec {open}> >(exec "${program:-$root/deploy/quorate}" chat --socket "$lab/chat.sock" --room ops --as "$1" --json "${waiting[@]}" -c - \
     >"$lab/heard.$1" 2>>"$here/complaints")

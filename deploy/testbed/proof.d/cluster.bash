@@ -14,7 +14,10 @@ act() {
 
 note() { printf '\n-- %s, %s\n' "$(date +%T)" "$*" >>"$here/said"; }
 
-await() { # SECONDS COMMAND...
+await() { await_at_most "$wait_seconds" "$@"; } # COMMAND...: for what must happen
+
+# For what may never happen.
+await_at_most() { # SECONDS COMMAND...
   local end=$((SECONDS + $1))
   until "${@:2}"; do
     ((SECONDS < end)) || return 1
@@ -38,7 +41,7 @@ new_cluster() {
     "${program:-$root/deploy/quorate}" serve --config "$lab/quorate.yaml" >"$here/bot.log" 2>&1 &
   bot=$!
   write_through_all 20
-  await 120 bot_is_ready || { flaw broken 'the bot is not ready after two minutes' && exit 1; }
+  await bot_is_ready || { flaw broken "the bot is not ready after $wait_seconds s" && exit 1; }
 }
 
 bot_is_ready() {

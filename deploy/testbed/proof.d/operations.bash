@@ -28,7 +28,7 @@ all_but_target() { printf '%s\n' "${hosts[@]}" | grep -vx "$target"; }
 operate() { # REQUEST MEMBER...: on a cluster that keeps its quorum
   raise_alarm
   [[ $ailment == none ]] || act break "$target" "$ailment"
-  [[ $ailment == none ]] || await 30 others_serve
+  [[ $ailment == none ]] || await others_serve
   begin_incident
   if obtain "$1"; then expected=("${@:2}"); fi
 }
@@ -84,7 +84,7 @@ obtain() { # REQUEST
       [[ $ended != 'done' ]] || return 0
       [[ $ended == void ]] || return 1
       # shellcheck disable=SC2086  # a list of numbers
-      await 30 all_serve $served_before || true
+      await_at_most 30 all_serve $served_before || true
     elif ! mend_cause; then
       refused=$cause
       return 1
@@ -120,6 +120,6 @@ restore() {
 }
 
 all_come_up() {
-  await 60 all_serve "${members[@]}" || flaw person 'the restore is done, and not all members serve'
+  await all_serve "${members[@]}" || flaw person 'the restore is done, and not all members serve'
   lost_disks=no
 }

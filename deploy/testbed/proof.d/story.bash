@@ -71,7 +71,7 @@ write_running_and_die() {
   before=$(logged)
   write_through_all 3000 &
   writers=$!
-  await 30 has_logged_beyond $((before + 200))
+  await has_logged_beyond $((before + 200))
   die
   wait "$writers"
 }
@@ -102,7 +102,7 @@ copy_of_yesterday() {
   act break all stop-etcd
   for member in "${members[@]}"; do copy_disk "$member"; done
   for member in "${members[@]}"; do start_member "$member"; done
-  await 60 all_serve "${members[@]}"
+  await all_serve "${members[@]}"
 }
 
 spoil_disk() { # MEMBER

@@ -10,16 +10,20 @@ flaw() { # RESULT WHY
 }
 
 judge() { # sets `summary`
-  local fault total missing
+  # Members that do not all serve may never agree.
+  local fault total missing seconds=15
   for fault in slow hide close-peer-port; do end_trouble "$fault" || true; done
-  if [[ ! -s $here/flaws ]]; then await 60 all_serve "${expected[@]}" || true; fi
+  if [[ ! -s $here/flaws ]]; then await_at_most 60 all_serve "${expected[@]}" || true; fi
   for fault in "${!trouble[@]}"; do end_trouble "$fault" || true; done
   act load stop
-  if all_serve "${expected[@]}"; then check_that_members_take_writes; fi
+  if all_serve "${expected[@]}"; then
+    seconds=$wait_seconds
+    check_that_members_take_writes
+  fi
   owed_writes >"$here/owed"
   total=$(wc -l <"$here/owed")
   ((total > 0)) || flaw broken 'no write was acknowledged'
-  if await 15 have_the_same; then
+  if await_at_most "$seconds" have_the_same; then
     missing=$(comm -23 "$here/owed" "$here/held" | wc -l)
     ((missing == 0)) || flaw LOST "$missing of $total acknowledged writes are gone"
     [[ ${listed[*]} == "${expected[*]}" ]] || flaw person "the members are ${listed[*]}, not ${expected[*]}"
@@ -33,7 +37,7 @@ judge() { # sets `summary`
 
 check_that_members_take_writes() {
   local member
-  for member in "${expected[@]}"; do await 15 takes_writes "$member" || flaw person "$(host "$member") takes no writes"; done
+  for member in "${expected[@]}"; do await takes_writes "$member" || flaw person "$(host "$member") takes no writes"; done
 }
 
 takes_writes() { # MEMBER

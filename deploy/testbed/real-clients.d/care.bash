@@ -47,7 +47,7 @@ defragment() { # COMPACT: is called with the revision
   add_ballast kept 32
   add_ballast dropped 48
   "$1" "$(delete_ballast dropped)"
-  within 60 all_below dbSizeInUse 48 || stop 2 "the deleted keys were not compacted."
+  eventually all_below dbSizeInUse 48 || stop 2 "the deleted keys were not compacted."
   repair 'defragment cluster'
   all_below dbSize 48 || ends_wrong "a member's file has not shrunk."
 }
@@ -57,7 +57,7 @@ compact() { gateway "${members[0]}" kv/compaction "{\"revision\": $1}" >/dev/nul
 # etcd takes the deletion under NOSPACE, but only compaction, defragmentation and disarming let the client write again.
 free_space() {
   add_ballast flood $((2 * quota_mib)) 2>/dev/null || true
-  within 10 has_alarm || stop 2 "the quota did not fill."
+  eventually has_alarm || stop 2 "the quota did not fill."
   delete_ballast flood >/dev/null
   repair 'free space'
   ! has_alarm || ends_wrong "the alarm is still raised."

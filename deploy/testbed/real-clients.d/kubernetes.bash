@@ -19,7 +19,7 @@ start_apiserver() {
     --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=https://lab.invalid \
     --service-account-key-file="$folder/accounts.key" --service-account-signing-key-file="$folder/accounts.key" \
     >"$work/apiserver.log" 2>&1 </dev/null &
-  within 180 kube /readyz >/dev/null 2>&1 || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
+  eventually kube /readyz >/dev/null 2>&1 || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
   : >"$work/given-up"
   start_writing create_config_map
 }
@@ -59,7 +59,7 @@ check_kubernetes() { # STORY FROM-LINE
   local missing back
   await_writes 20
   stop_writing
-  within 90 all_views_agree || ends_wrong "the list, the cache and the members differ:"$'\n'"$(cd "$work/views" && wc -l -- *)"
+  eventually all_views_agree || ends_wrong "the list, the cache and the members differ:"$'\n'"$(cd "$work/views" && wc -l -- *)"
   cut -d' ' -f1 "$work/acknowledged" | sort | comm -23 - <(sort "$work/given-up") >"$work/owed"
   missing=$(lacking "$work/owed" "$work/views/list")
   ((missing == 0)) || ends_wrong "$missing of $(wc -l <"$work/owed") acknowledged objects are missing."

@@ -13,10 +13,10 @@ start_patroni() {
   install -d -m 700 -o nobody "$work/patroni"
   start_node 1
   primary=$!
-  within 120 node_is 1 primary || stop 2 "Patroni has no primary: $(tail -n 3 "$work/patroni1.log")"
+  eventually node_is 1 primary || stop 2 "Patroni has no primary: $(tail -n 3 "$work/patroni1.log")"
   sql 1 'create table trial (number bigint primary key)'
   start_node 2
-  within 120 node_is 2 replica || stop 2 "Patroni has no replica: $(tail -n 3 "$work/patroni2.log")"
+  eventually node_is 2 replica || stop 2 "Patroni has no replica: $(tail -n 3 "$work/patroni2.log")"
   started=$(sql 1 'select pg_postmaster_start_time()')
   start_writing insert
 }
@@ -73,7 +73,7 @@ check_patroni() { # STORY FROM-LINE
   [[ $(sql 1 'select pg_postmaster_start_time()') == "$started" ]] || ends_wrong "the primary was restarted."
   [[ ! -s $work/refused.log ]] || ends_wrong "an insert failed: $(head -n 1 "$work/refused.log")"
   cut -d' ' -f1 "$work/acknowledged" >"$work/owed"
-  for node in 1 2; do within 30 has_all_rows "$node" || ends_wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
+  for node in 1 2; do eventually has_all_rows "$node" || ends_wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
   for member in "${members[@]}"; do
     leader=$(range_on "$member" '{key: "/service/trial/leader"}' | jq -r '.kvs[]?.value | @base64d') || true
     [[ $leader == node1 ]] || ends_wrong "$member has '$leader' as Patroni's leader, not node1."

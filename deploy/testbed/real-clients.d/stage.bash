@@ -9,9 +9,9 @@ tell() { printf '%s  %s\n' "$(date +%T)" "$*"; }
 
 ends_wrong() { stop 1 "WRONG: $1"; } # WHY
 
-within() { # SECONDS COMMAND...: fails if the command has not succeeded by then
-  local until=$((SECONDS + $1))
-  until "${@:2}"; do
+eventually() { # COMMAND...: fails if the command has not succeeded by the deadline
+  local until=$((SECONDS + wait_seconds))
+  until "$@"; do
     ((SECONDS < until)) || return 1
     sleep 0.5
   done
@@ -67,7 +67,7 @@ acknowledged() { wc -l <"$work/acknowledged"; }
 
 has_acknowledged() { (($(acknowledged) >= $1)); } # COUNT
 
-await_writes() { within 120 has_acknowledged $(($(acknowledged) + $1)) || ends_wrong "the client cannot write: $(tail -n 1 "$work/refused.log")"; } # COUNT
+await_writes() { eventually has_acknowledged $(($(acknowledged) + $1)) || ends_wrong "the client cannot write: $(tail -n 1 "$work/refused.log")"; } # COUNT
 
 # Reads from one member's own copy, through etcd's HTTP gateway.
 range_on() { # HOST JSON

@@ -56,7 +56,7 @@ story_patroni_replace() {
   local member
   set_stage --auth
   start_patroni
-  member=$(within 30 member_of_primary) || stop 2 "the primary has no connection to etcd."
+  member=$(eventually member_of_primary) || stop 2 "the primary has no connection to etcd."
   replace_wiped "$member"
   check_patroni patroni-replace 0
 }

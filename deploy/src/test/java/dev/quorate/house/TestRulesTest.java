@@ -12,6 +12,9 @@ final class TestRulesTest {
     private static final Pattern SKIPS = Pattern.compile(
             "@(Disabled|Enabled(If|On|For)|Ignore)\\w*|\\bAssumptions\\b|\\bassum(e|ing)(That|True|False)\\b");
     private static final Pattern SLEEPS = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\.sleep\\(");
+    private static final Pattern DEADLINES = Pattern.compile("\\b\\d+,"
+            + " (TimeUnit\\.)?(SECONDS|MINUTES)\\)|\\.(join|waitFor|setSoTimeout)\\((\\d|Duration\\.of)|nanoTime\\(\\)"
+            + " \\+|@Timeout");
     private static final Pattern MOCKS = Pattern.compile("^import (static )?(org\\.mockito|org\\.easymock|io\\.mockk)");
 
     @Test
@@ -23,6 +26,13 @@ final class TestRulesTest {
     void no_test_sleeps() {
         assertThat(linesOfTestsWith(SLEEPS))
                 .as("a test waits for a sign with a deadline, or turns a SettableClock")
+                .isEmpty();
+    }
+
+    @Test
+    void no_test_has_a_deadline_of_its_own() {
+        assertThat(linesOfTestsWith(DEADLINES))
+                .as("a test waits with Await, and gives a name to a short wait that is meant to expire")
                 .isEmpty();
     }
 

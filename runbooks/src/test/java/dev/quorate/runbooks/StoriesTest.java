@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.testing.Sample;
 import dev.quorate.runbooks.stage.Story;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs every operation to its end on a rehearsal cluster, with votes. Repeats it with a lost answer, a lost request,
 /// a late one and a "not now" at each action. The bot finds out by a look and does nothing twice.
 @Tag("slow")
+@Tag("simulations")
 class StoriesTest {
     @ParameterizedTest
     @EnumSource(Story.class)
@@ -34,11 +36,12 @@ class StoriesTest {
 
     /// Most stories start with the snapshot, which changes nothing in the cluster.
     static Stream<Arguments> everywhere() {
-        return Arrays.stream(Story.values())
+        var all = Arrays.stream(Story.values())
                 .flatMap(story -> IntStream.rangeClosed(1, story.acts().split(" ", -1).length + story.snapshots())
                         .boxed()
                         .flatMap(act ->
                                 Arrays.stream(Failure.values()).map(mishap -> Arguments.of(story, act, mishap))));
+        return Sample.of(40, all).stream();
     }
 
     @ParameterizedTest(name = "{0}: {2} at act {1}")

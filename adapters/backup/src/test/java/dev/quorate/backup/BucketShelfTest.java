@@ -7,6 +7,7 @@ import com.github.davidmoten.aws.lw.client.HttpMethod;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Brake;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Against SeaweedFS on loopback, which checks every signature.
 @Tag("slow")
+@Tag("programs")
 final class BucketShelfTest extends PlaceContract {
     @TempDir
     static Path data;
@@ -36,7 +38,7 @@ final class BucketShelfTest extends PlaceContract {
                 .redirectErrorStream(true)
                 .redirectOutput(data.resolve("log").toFile())
                 .start();
-        Fixtures.await("the server takes a file", () -> takesAFile() || !server.isAlive());
+        Await.until("the server takes a file", () -> takesAFile() || !server.isAlive());
         assertThat(server.isAlive()).as(Files.readString(data.resolve("log"))).isTrue();
     }
 

@@ -7,11 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /// Files and programs for the tests of this module.
 final class Fixtures {
@@ -45,14 +42,6 @@ final class Fixtures {
                     .as(String.join(" ", words))
                     .isZero();
             return said;
-        }
-    }
-
-    static void await(String sign, BooleanSupplier seen) {
-        var end = System.nanoTime() + Duration.ofSeconds(90).toNanos();
-        while (!seen.getAsBoolean()) {
-            assertThat(end - System.nanoTime()).as(sign).isPositive();
-            LockSupport.parkNanos(20_000_000);
         }
     }
 }

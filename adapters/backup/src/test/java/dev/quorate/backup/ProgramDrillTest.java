@@ -15,6 +15,7 @@ import dev.quorate.core.database.WholeDatabase;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -82,7 +82,7 @@ final class ProgramDrillTest {
         try (var http = java.net.http.HttpClient.newHttpClient()) {
             http.send(
                     HttpRequest.newBuilder(URI.create(etcd.url() + "/v3/maintenance/alarm"))
-                            .timeout(Duration.ofSeconds(30))
+                            .timeout(Await.DEADLINE)
                             .POST(HttpRequest.BodyPublishers.ofString(
                                     "{\"action\":\"ACTIVATE\",\"memberID\":\"1\",\"alarm\":\"" + alarm + "\"}"))
                             .build(),
@@ -145,10 +145,7 @@ final class ProgramDrillTest {
             assertThat(etcd.restore(Path.of(brief.path())).succeeds(Brake.NEVER))
                     .isTrue();
             var member = etcd.start(0);
-            var end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (etcd.awaitRevision(member).orElseThrow() == 2) {
-                assertThat(end - System.nanoTime()).isPositive();
-            }
+            Await.until("the lease expires", () -> etcd.awaitRevision(member).orElseThrow() != 2);
 
             assertThat(etcd.hash(2, 2).map(DataHash.Hashed::hash))
                     .contains(hash.path("hash").asLong());
@@ -290,7 +287,7 @@ final class ProgramDrillTest {
         builder.environment().put("ETCD_NAME", "of-the-real-cluster");
         var bot = builder.start();
         try {
-            Fixtures.await("the drill's etcd listens", () -> isListening(home) || !bot.isAlive());
+            Await.until("the drill's etcd listens", () -> isListening(home) || !bot.isAlive());
             assertThat(workingIn(home))
                     .as(Files.readString(home.resolve("bot.log")))
                     .isNotEmpty();
@@ -298,7 +295,7 @@ final class ProgramDrillTest {
             bot.destroyForcibly();
         }
 
-        Fixtures.await(
+        Await.until(
                 "nothing is left",
                 () -> workingIn(home).isEmpty() && drills(home).isEmpty());
     }
@@ -313,7 +310,7 @@ final class ProgramDrillTest {
                     .restore(
                             Fixtures.snapshot(Path.of(words[1]), 4),
                             4,
-                            () -> Fixtures.await("a kill", () -> !isListening(home)));
+                            () -> Await.until("a kill", () -> !isListening(home)));
         }
     }
 

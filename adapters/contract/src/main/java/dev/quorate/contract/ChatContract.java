@@ -1,6 +1,7 @@
 package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
@@ -23,6 +24,7 @@ import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +34,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Tests how every chat must handle the notices that it receives.
 public abstract class ChatContract {
@@ -104,9 +105,11 @@ public abstract class ChatContract {
 
     /// A run must not wait for its readers. The timeout only ends a `tell` that waits for one.
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void telling_waits_for_no_reader_and_who_comes_later_reads_the_latest() {
-        IntStream.rangeClosed(1, MANY).forEach(number -> say(place("ops", "t1"), "notice " + number + "."));
+        assertTimeoutPreemptively(
+                Await.DEADLINE,
+                () -> IntStream.rangeClosed(1, MANY)
+                        .forEach(number -> say(place("ops", "t1"), "notice " + number + ".")));
         assertThat(lines(room("ops"))).last().asString().contains("notice " + MANY + ".");
     }
 

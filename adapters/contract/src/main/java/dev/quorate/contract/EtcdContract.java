@@ -1,6 +1,7 @@
 package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
@@ -10,6 +11,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +22,8 @@ import org.junit.jupiter.api.Test;
 /// What an EtcdPort promises on a cluster of three members, of either generation. Each test gets its own untouched
 /// cluster that has been healthy for more than five seconds.
 public abstract class EtcdContract {
-    static final Duration DEADLINE = Duration.ofMillis(1500);
-    private static final Duration CALL_DEADLINE = Duration.ofSeconds(5);
-    /// The delay that a busy machine may add to a deadline. It still distinguishes a kept deadline from a hanging
-    /// call.
-    private static final Duration MARGIN = Duration.ofSeconds(5);
+    /// For what is meant to run out of time, and for a look that is polled.
+    protected static final Duration SHORT = Duration.ofMillis(1500);
 
     /// How long a peer must be connected before etcd counts it as connected, plus one second.
     private static final Duration CONNECTED = Duration.ofSeconds(6);
@@ -51,6 +50,11 @@ public abstract class EtcdContract {
 
     /// Lets this much time pass for the cluster.
     protected abstract void letTimePass(Duration time);
+
+    /// Whether time passes only in `letTimePass`. Waits then count polls, and do not depend on the machine.
+    protected boolean hasVirtualTime() {
+        return false;
+    }
 
     @Test
     void a_healthy_member_answers_and_reads_from_its_quorum() {
@@ -82,7 +86,7 @@ public abstract class EtcdContract {
     void a_killed_member_refuses_the_connection() {
         settled();
         killMember(1);
-        var silent = silent(1);
+        var silent = silent(1, Await.DEADLINE);
         assertThat(silent.kind()).isEqualTo(EndpointView.Silence.REFUSED);
         assertThat(silent.why()).isEqualTo("connection refused");
         eventually(
@@ -94,10 +98,10 @@ public abstract class EtcdContract {
     void a_frozen_member_is_silent_when_the_deadline_is_over_and_answers_when_it_thaws() {
         settled();
         freezeMember(1);
-        var silent = silent(1);
+        var silent = assertTimeoutPreemptively(Await.DEADLINE, () -> silent(1, SHORT));
         assertThat(silent.kind()).isEqualTo(EndpointView.Silence.TIMEOUT);
-        assertThat(silent.why()).isEqualTo("no answer within " + DEADLINE.toMillis() + " ms");
-        assertThat(silent.evidence().took()).isLessThan(DEADLINE.plus(MARGIN));
+        assertThat(silent.why()).isEqualTo("no answer within " + SHORT.toMillis() + " ms");
+        assertEndedInTime(silent);
         thawMember(1);
         eventually("it reads again", () -> currentAt(1));
     }
@@ -107,10 +111,10 @@ public abstract class EtcdContract {
         settled();
         killMember(1);
         killMember(2);
-        var view = etcd().look(endpoints().getFirst(), DEADLINE);
+        var view = etcd().look(endpoints().getFirst(), SHORT);
         assertThat(view).isInstanceOf(EndpointView.Answered.class);
         assertThat(((EndpointView.Answered) view).reading()).isInstanceOf(EndpointView.NotCurrent.class);
-        assertThat(view.evidence().took()).isLessThan(DEADLINE.plus(MARGIN));
+        assertEndedInTime(view);
     }
 
     @Test
@@ -118,7 +122,7 @@ public abstract class EtcdContract {
         var members = current(settled().getFirst()).members();
         killMember(1);
         killMember(2);
-        assertThat(etcd().look(endpoints().getFirst(), DEADLINE))
+        assertThat(etcd().look(endpoints().getFirst(), SHORT))
                 .isInstanceOfSatisfying(
                         EndpointView.Answered.class,
                         answered -> assertThat(answered.reading())
@@ -131,7 +135,7 @@ public abstract class EtcdContract {
     void members_with_the_same_data_tell_the_same_hash() {
         var revision = current(settled().getFirst()).revision();
         var hashes = endpoints().stream()
-                .map(endpoint -> etcd().hash(endpoint, revision, CALL_DEADLINE))
+                .map(endpoint -> etcd().hash(endpoint, revision, Await.DEADLINE))
                 .toList();
         assertThat(hashes)
                 .hasSize(3)
@@ -145,7 +149,7 @@ public abstract class EtcdContract {
     @Test
     void a_revision_that_is_yet_to_come_has_no_hash() {
         var revision = current(settled().getFirst()).revision();
-        assertThat(etcd().hash(endpoints().getFirst(), revision + 1000, CALL_DEADLINE))
+        assertThat(etcd().hash(endpoints().getFirst(), revision + 1000, Await.DEADLINE))
                 .isEqualTo(new DataHash.Behind());
     }
 
@@ -154,9 +158,10 @@ public abstract class EtcdContract {
         settled();
         killMember(1);
         freezeMember(2);
-        assertThat(etcd().hash(endpoints().get(1), 1, DEADLINE)).isEqualTo(new DataHash.Failed("connection refused"));
-        assertThat(etcd().hash(endpoints().get(2), 1, DEADLINE))
-                .isEqualTo(new DataHash.Failed("no answer within " + DEADLINE.toMillis() + " ms"));
+        assertThat(etcd().hash(endpoints().get(1), 1, Await.DEADLINE))
+                .isEqualTo(new DataHash.Failed("connection refused"));
+        assertThat(etcd().hash(endpoints().get(2), 1, SHORT))
+                .isEqualTo(new DataHash.Failed("no answer within " + SHORT.toMillis() + " ms"));
         thawMember(2);
     }
 
@@ -220,7 +225,7 @@ public abstract class EtcdContract {
                 IntStream.range(0, 3).filter(index -> index != indexOf(leader)).toArray();
         var target = seen.get(others[0]).status().memberId();
         IntStream.of(others).forEach(this::freezeMember);
-        assertThat(etcd().call(new EtcdCall.Remove(target), leader.endpoint(), DEADLINE))
+        assertThat(etcd().call(new EtcdCall.Remove(target), leader.endpoint(), SHORT))
                 .isInstanceOf(Outcome.Unknown.class);
         IntStream.of(others).forEach(this::thawMember);
 
@@ -232,8 +237,13 @@ public abstract class EtcdContract {
         assertThat(membersAt(via)).extracting(Member::id).doesNotContain(target);
     }
 
+    /// Only virtual time has a tight bound.
+    private void assertEndedInTime(EndpointView view) {
+        assertThat(view.evidence().took()).isLessThan(hasVirtualTime() ? SHORT.plusSeconds(5) : Await.DEADLINE);
+    }
+
     Outcome call(EtcdCall call, Url via) {
-        return etcd().call(call, via, CALL_DEADLINE);
+        return etcd().call(call, via, Await.DEADLINE);
     }
 
     /// Repeats the call until the outcome is not `NotNow`, and returns that outcome.
@@ -260,14 +270,14 @@ public abstract class EtcdContract {
     }
 
     private Optional<EndpointView.Answered> currentAt(int index) {
-        return etcd().look(endpoints().get(index), DEADLINE) instanceof EndpointView.Answered answered
+        return etcd().look(endpoints().get(index), SHORT) instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current
                 ? Optional.of(answered)
                 : Optional.empty();
     }
 
-    private EndpointView.Silent silent(int index) {
-        var view = etcd().look(endpoints().get(index), DEADLINE);
+    private EndpointView.Silent silent(int index, Duration within) {
+        var view = etcd().look(endpoints().get(index), within);
         assertThat(view).isInstanceOf(EndpointView.Silent.class);
         return (EndpointView.Silent) view;
     }
@@ -309,6 +319,9 @@ public abstract class EtcdContract {
     }
 
     <T> T eventually(String what, Supplier<Optional<T>> look) {
+        if (!hasVirtualTime()) {
+            return Await.value(what, look::get);
+        }
         for (int poll = 0; poll < BREATHS; poll++) {
             var found = look.get();
             if (found.isPresent()) {

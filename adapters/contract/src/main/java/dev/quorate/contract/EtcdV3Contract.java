@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,6 @@ import org.junit.jupiter.api.Test;
 /// Further promises of an EtcdPort for v3 members, which behave as etcd 3.4 does. An add needs all voters connected
 /// for five seconds, a removal needs a majority of them, and only one learner is allowed.
 public abstract class EtcdV3Contract extends EtcdContract {
-    private static final Duration SNAPSHOT_DEADLINE = Duration.ofSeconds(20);
-
     @Test
     void a_learner_is_added_once_and_alone_and_is_not_promoted_before_it_is_in_sync() {
         var via = leader(settled()).endpoint();
@@ -96,7 +95,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
         var learner = eventually("the learner is listed", () -> memberAt(url, via));
         var stored = eventually(
                 "the learner is stored",
-                () -> Optional.of(etcd().members(via, SNAPSHOT_DEADLINE))
+                () -> Optional.of(etcd().members(via, Await.DEADLINE))
                         .filter(list -> list instanceof StoredMembers.Listed(var members) && members.size() == 4));
         assertThat(((StoredMembers.Listed) stored).members())
                 .containsExactlyInAnyOrderElementsOf(membersAt(via).stream()
@@ -109,7 +108,7 @@ public abstract class EtcdV3Contract extends EtcdContract {
 
         var dead = indexOf(follower(seen));
         killMember(dead);
-        assertThat(etcd().members(endpoints().get(dead), DEADLINE)).isInstanceOf(StoredMembers.Unread.class);
+        assertThat(etcd().members(endpoints().get(dead), SHORT)).isInstanceOf(StoredMembers.Unread.class);
     }
 
     @Test
@@ -139,6 +138,6 @@ public abstract class EtcdV3Contract extends EtcdContract {
     }
 
     private Outcome save(String name, Url via) {
-        return etcd().call(new EtcdCall.Save(name), via, SNAPSHOT_DEADLINE);
+        return etcd().call(new EtcdCall.Save(name), via, Await.DEADLINE);
     }
 }

@@ -1,10 +1,10 @@
 package dev.quorate.contract;
 
+import dev.quorate.core.testing.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.java_websocket.server.WebSocketServer;
 
@@ -13,7 +13,6 @@ import org.java_websocket.server.WebSocketServer;
 /// client seems to answer late.
 public abstract class FlushingServer extends WebSocketServer {
     private static final Duration AT_MOST = Duration.ofMillis(20);
-    private static final Duration FOR_START = Duration.ofSeconds(10);
 
     private final CountDownLatch listening = new CountDownLatch(1);
     private volatile boolean stopped;
@@ -27,9 +26,7 @@ public abstract class FlushingServer extends WebSocketServer {
         setReuseAddr(true);
         setDaemon(true);
         start();
-        if (!listening.await(FOR_START.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IllegalStateException("the WebSocket server did not start");
-        }
+        Await.latch("the WebSocket server listens", listening);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
@@ -12,6 +13,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +27,6 @@ import org.junit.jupiter.api.Test;
 /// What a HostPort promises on the host of a healthy member whose unit systemd runs from /usr/lib or /lib. Each test
 /// leaves the member as it found it: `restore` undoes any remaining change.
 public abstract class HostContract {
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
-    /// The delay that a busy machine may add to a deadline. It still distinguishes a kept deadline from a hanging
-    /// call.
-    private static final Duration MARGIN = Duration.ofSeconds(5);
-
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int BREATHS = 150;
     private static final String SUFFIX = "contract-1";
@@ -59,6 +56,11 @@ public abstract class HostContract {
     /// Lets this much time pass for the host.
     protected abstract void letTimePass(Duration time);
 
+    /// Whether time passes only in `letTimePass`. Waits then count polls, and do not depend on the machine.
+    protected boolean hasVirtualTime() {
+        return false;
+    }
+
     @AfterEach
     final void restore() {
         if (!restored(look())) {
@@ -75,7 +77,7 @@ public abstract class HostContract {
 
     @Test
     void a_running_member_is_found_with_its_unit_and_its_data() {
-        var view = hosts().look(host(), Optional.empty(), DEADLINE);
+        var view = hosts().look(host(), Optional.empty(), Await.DEADLINE);
         var facts = view.seen().orElseThrow();
         var unit = view.unit().orElseThrow();
         assertThat(view.evidence().source()).isEqualTo("ssh " + host());
@@ -103,7 +105,8 @@ public abstract class HostContract {
 
     @Test
     void a_look_with_a_focus_sees_the_same_as_one_without() {
-        var without = hosts().look(host(), Optional.empty(), DEADLINE).seen().orElseThrow();
+        var without =
+                hosts().look(host(), Optional.empty(), Await.DEADLINE).seen().orElseThrow();
         var with = look().seen().orElseThrow();
         assertThat(with.owner()).isEqualTo(without.owner());
         assertThat(with.data()).isEqualTo(without.data());
@@ -140,7 +143,7 @@ public abstract class HostContract {
                 new Action.UnmaskAndReload(host(), unit()),
                 new Action.RemoveDropIn(host(), unit(), dropIn()),
                 new Action.Reload(host(), unit()))) {
-            var acted = hosts().actAndLook(action, focus(), DEADLINE);
+            var acted = hosts().actAndLook(action, focus(), Await.DEADLINE);
             assertThat(acted.outcome()).as("%s", action).isInstanceOf(Outcome.Done.class);
             var after = acted.view().flatMap(HostView::seen).orElseThrow();
             var seen = look().seen().orElseThrow();
@@ -156,7 +159,7 @@ public abstract class HostContract {
 
     @Test
     void an_act_that_was_refused_saw_nothing() {
-        var refused = hosts().actAndLook(new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), DEADLINE);
+        var refused = hosts().actAndLook(new Action.SetAside(host(), dataDirectory(), SUFFIX), focus(), Await.DEADLINE);
         assertThat(refused.outcome()).isInstanceOf(Outcome.Refused.class);
         assertThat(refused.view()).isEmpty();
     }
@@ -338,9 +341,8 @@ public abstract class HostContract {
     @Test
     void a_host_that_is_not_there_is_unreached_in_time_and_says_what_to_do() {
         var deadline = Duration.ofSeconds(2);
-        var start = System.nanoTime();
-        var view = hosts().look(unreachable(), Optional.empty(), deadline);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(deadline.plus(MARGIN));
+        var view = assertTimeoutPreemptively(
+                Await.DEADLINE, () -> hosts().look(unreachable(), Optional.empty(), deadline));
         assertThat(view).isInstanceOfSatisfying(HostView.Unreached.class, unreached -> {
             assertThat(unreached.obstacle()).isIn(HostView.Obstacle.UNREACHABLE, HostView.Obstacle.TIMEOUT);
             assertThat(unreached.why()).isNotEmpty();
@@ -351,7 +353,7 @@ public abstract class HostContract {
     }
 
     protected final HostView look() {
-        return hosts().look(host(), Optional.of(focus()), DEADLINE);
+        return hosts().look(host(), Optional.of(focus()), Await.DEADLINE);
     }
 
     private HostFocus focus() {
@@ -359,11 +361,11 @@ public abstract class HostContract {
     }
 
     protected final Outcome act(Action.OnHost action) {
-        return hosts().act(action, DEADLINE);
+        return hosts().act(action, Await.DEADLINE);
     }
 
     private LogRead readLog(Address host, String directory) {
-        return hosts().readLog(host, directory, DEADLINE);
+        return hosts().readLog(host, directory, Await.DEADLINE);
     }
 
     protected final String dropIn() {
@@ -371,6 +373,14 @@ public abstract class HostContract {
     }
 
     protected final <T> void eventually(Supplier<T> look, Predicate<T> holds) {
+        if (!hasVirtualTime()) {
+            try {
+                Await.until("the expected state of the host", () -> holds.test(look.get()));
+                return;
+            } catch (AssertionError e) {
+                throw new AssertionError("at last: " + look.get(), e);
+            }
+        }
         var held = IntStream.range(0, BREATHS).anyMatch(poll -> {
             if (poll > 0) {
                 letTimePass(POLL_INTERVAL);

@@ -1,13 +1,15 @@
 package dev.quorate.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,6 @@ import java.util.Optional;
 /// A real etcd of one member on loopback, and etcdctl for it.
 public final class OneEtcd implements AutoCloseable {
     private static final int TRIES = 5;
-    private static final Duration WITHIN = Duration.ofSeconds(60);
 
     private final Path home;
     private final List<String> flags;
@@ -78,12 +79,14 @@ public final class OneEtcd implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("etcd.log").toFile())
                 .start();
-        var end = System.nanoTime() + WITHIN.toNanos();
-        while (tried("--command-timeout=300ms", "get", "any").isEmpty()) {
-            if (!started.isAlive() || System.nanoTime() > end) {
-                started.destroyForcibly();
-                throw new IOException("etcd did not start: " + Files.readString(home.resolve("etcd.log")));
-            }
+        try {
+            Await.until("etcd answers", () -> {
+                assertThat(started.isAlive()).as("etcd runs").isTrue();
+                return tried("--command-timeout=300ms", "get", "any").isPresent();
+            });
+        } catch (AssertionError e) {
+            started.destroyForcibly();
+            throw new IOException("etcd did not start: " + Files.readString(home.resolve("etcd.log")), e);
         }
         return started;
     }
@@ -95,7 +98,11 @@ public final class OneEtcd implements AutoCloseable {
     }
 
     public String ctl(String... words) throws IOException {
-        return tried(words).orElseThrow(() -> new IOException("etcdctl failed: " + String.join(" ", words)));
+        var within = Await.DEADLINE.toSeconds() + "s";
+        var all = new ArrayList<>(List.of("--dial-timeout=" + within, "--command-timeout=" + within));
+        all.addAll(List.of(words));
+        return tried(all.toArray(String[]::new))
+                .orElseThrow(() -> new IOException("etcdctl failed: " + String.join(" ", words)));
     }
 
     /// Returns what etcdctl prints, if it succeeds.

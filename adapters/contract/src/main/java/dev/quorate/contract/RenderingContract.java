@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// - `M`: a message of that chat
 public abstract class RenderingContract<M> {
-    private static final int LINES = Integer.getInteger("hostile.lines", 2_000);
+    private static final int LINES = Sample.size("hostile.lines", 150, 10_000);
     /// Each line is tried in every third kind of notice. The next lines take the other kinds.
     private static final int WAYS = 3;
 

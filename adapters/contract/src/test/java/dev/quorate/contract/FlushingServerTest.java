@@ -2,6 +2,7 @@ package dev.quorate.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +26,14 @@ final class FlushingServerTest {
         server.listen();
         var client = new Listener(new URI("ws://127.0.0.1:" + server.getPort()));
         try {
-            assertThat(client.connectBlocking(5, TimeUnit.SECONDS)).isTrue();
-            assertThat(server.greeted.await(5, TimeUnit.SECONDS)).isTrue();
+            assertThat(client.connectBlocking(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+            Await.latch("the server has the connection", server.greeted);
             var frame = new TextFrame();
             frame.setPayload(ByteBuffer.wrap("hello".getBytes(StandardCharsets.UTF_8)));
             var connection = (WebSocketImpl) server.getConnections().iterator().next();
             connection.outQueue.put(new Draft_6455().createBinaryFrame(frame));
-            assertThat(arrived.await(20, TimeUnit.SECONDS)).isTrue();
+            Await.latch("the message arrives", arrived);
         } finally {
             client.closeBlocking();
             server.stop();

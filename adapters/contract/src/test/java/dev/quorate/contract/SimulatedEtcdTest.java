@@ -48,6 +48,11 @@ final class SimulatedEtcdTest extends EtcdV3Contract {
     }
 
     @Override
+    protected boolean hasVirtualTime() {
+        return true;
+    }
+
+    @Override
     protected void letTimePass(Duration time) {
         clock.advance(time);
     }

@@ -45,6 +45,11 @@ final class SimulatedHostsTest extends HostContract {
     }
 
     @Override
+    protected boolean hasVirtualTime() {
+        return true;
+    }
+
+    @Override
     protected void letTimePass(Duration time) {
         clock.advance(time);
     }

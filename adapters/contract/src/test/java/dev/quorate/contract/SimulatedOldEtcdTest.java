@@ -53,6 +53,11 @@ final class SimulatedOldEtcdTest extends EtcdV2Contract {
     }
 
     @Override
+    protected boolean hasVirtualTime() {
+        return true;
+    }
+
+    @Override
     protected void letTimePass(Duration time) {
         clock.advance(time);
     }

@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /// A pool of three-member clusters, started ahead of the tests that break them. etcd refuses to add a member in its
 /// first five seconds, and the pool waits only once for all clusters.
@@ -37,10 +37,7 @@ final class ClusterPool implements AutoCloseable {
     /// Returns the oldest cluster and starts another in its place.
     RealCluster take() throws InterruptedException {
         starter.execute(this::bear);
-        var oldest = ready.poll(30, TimeUnit.SECONDS);
-        if (oldest == null) {
-            throw new IllegalStateException("no etcd could be started");
-        }
+        var oldest = Await.next("a started cluster", ready);
         taken.add(oldest.cluster());
         clock.pause(Duration.between(clock.now(), oldest.born().plus(GROWN_UP)));
         return oldest.cluster();

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 final class EtcdByGenerationTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration SHORT = Duration.ofSeconds(1);
     private static final MemberId STRANGER = new MemberId(0x5eedL);
     private static final String OLD = OldVersionProxy.of("2.3.8", "2.3.0");
 
@@ -37,10 +38,10 @@ final class EtcdByGenerationTest {
     private EtcdByGeneration etcd;
 
     @BeforeAll
-    void start() throws InterruptedException {
+    void start() {
         cluster = RealCluster.start("http", 1, List.of("--enable-v2", "--strict-reconfig-check=false"));
         member = cluster.endpoints().getFirst();
-        Listening.await(member, clock);
+        Listening.await(member);
     }
 
     @BeforeEach
@@ -63,7 +64,8 @@ final class EtcdByGenerationTest {
     void todays_member_answers_grpc_and_gives_a_snapshot() {
         var seen = eventuallyCurrent(member);
         assertThat(seen.status().dbBytes()).as("only v3 tells it").isPositive();
-        assertThat(etcd.call(new EtcdCall.Save("today.db"), member, DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(etcd.call(new EtcdCall.Save("today.db"), member, Await.DEADLINE))
+                .isInstanceOf(Outcome.Done.class);
     }
 
     @Test
@@ -85,7 +87,7 @@ final class EtcdByGenerationTest {
     void a_member_that_has_no_word_for_its_statistics_at_the_moment_is_asked_again() throws IOException {
         try (var old = OldVersionProxy.of(member, OLD)) {
             old.losesItsStatistics(3);
-            assertThat(etcd.look(old.url(), DEADLINE))
+            assertThat(etcd.look(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
@@ -97,7 +99,7 @@ final class EtcdByGenerationTest {
     void a_member_that_never_has_one_is_not_known() throws IOException {
         try (var old = OldVersionProxy.of(member, OLD)) {
             old.losesItsStatistics(Integer.MAX_VALUE);
-            assertThat(etcd.look(old.url(), DEADLINE))
+            assertThat(etcd.look(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).contains("does not say which member it is"));
@@ -107,10 +109,10 @@ final class EtcdByGenerationTest {
     @Test
     void what_is_asked_of_it_without_a_look_before_goes_over_the_v2_api_too() throws IOException {
         try (var old = OldVersionProxy.of(member, OLD)) {
-            assertThat(etcd.call(new EtcdCall.Remove(STRANGER), old.url(), DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Remove(STRANGER), old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class, no -> assertThat(no.why()).contains("is not in the cluster"));
-            assertThat(etcd.call(new EtcdCall.Save("never.db"), old.url(), DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Save("never.db"), old.url(), Await.DEADLINE))
                     .isEqualTo(new Outcome.Refused(
                             "The etcd at " + old.url() + " has the v2 API only, and no snapshots; nothing was sent."));
         }
@@ -129,7 +131,7 @@ final class EtcdByGenerationTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             eventuallyCurrent(old.url());
             old.says(OldVersionProxy.of("3.4.23", "3.4.0"));
-            assertThat(etcd.look(old.url(), DEADLINE))
+            assertThat(etcd.look(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).contains("does not speak etcd's version 3 API"));
@@ -141,11 +143,10 @@ final class EtcdByGenerationTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             eventuallyCurrent(old.url());
             old.freezes();
-            assertThat(etcd.look(old.url(), Duration.ofSeconds(1)))
-                    .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
-                        assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
-                        assertThat(silent.why()).isEqualTo("no answer within 1000 ms");
-                    });
+            assertThat(etcd.look(old.url(), SHORT)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
+                assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
+                assertThat(silent.why()).isEqualTo("no answer within 1000 ms");
+            });
         }
     }
 
@@ -155,7 +156,7 @@ final class EtcdByGenerationTest {
             assertThat(eventuallyCurrent(oldest.url()).status().version()).isEqualTo(new Version(2, 0, 13));
         }
         try (var stranger = OldVersionProxy.of(member, "hello")) {
-            assertThat(etcd.look(stranger.url(), DEADLINE))
+            assertThat(etcd.look(stranger.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.kind()).isEqualTo(Silence.OTHER));
@@ -163,11 +164,11 @@ final class EtcdByGenerationTest {
     }
 
     @Test
-    void a_proxy_of_that_age_is_no_member_whoever_it_asks() throws InterruptedException {
+    void a_proxy_of_that_age_is_no_member_whoever_it_asks() {
         var proxy = cluster.proxy();
-        Listening.await(proxy, clock);
+        Listening.await(proxy);
         try (var http = new HttpEtcd(access(Optional.empty()), clock)) {
-            assertThat(http.look(proxy, DEADLINE))
+            assertThat(http.look(proxy, Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).startsWith("a proxy answers there"));
@@ -184,13 +185,13 @@ final class EtcdByGenerationTest {
                 var trusting = open(tls(ours.ca(), ours));
                 var strange = open(tls(theirs.ca(), ours));
                 var stranger = open(tls(ours.ca(), theirs))) {
-            assertThat(trusting.look(old.url(), DEADLINE)).isInstanceOf(EndpointView.Answered.class);
-            assertThat(strange.look(old.url(), DEADLINE))
+            assertThat(trusting.look(old.url(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(strange.look(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why())
                                     .isEqualTo("its certificate is not signed by the configured CA"));
-            assertThat(stranger.look(old.url(), DEADLINE))
+            assertThat(stranger.look(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.kind()).isEqualTo(Silence.TLS));
@@ -200,11 +201,12 @@ final class EtcdByGenerationTest {
     @Test
     void nobody_at_all_is_silence_as_ever() {
         var nowhere = new Url("http", "127.0.0.1", RealCluster.freePort());
-        assertThat(etcd.look(nowhere, DEADLINE))
+        assertThat(etcd.look(nowhere, Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.why()).isEqualTo("connection refused"));
-        assertThat(etcd.call(new EtcdCall.Remove(STRANGER), nowhere, DEADLINE)).isInstanceOf(Outcome.NotNow.class);
+        assertThat(etcd.call(new EtcdCall.Remove(STRANGER), nowhere, Await.DEADLINE))
+                .isInstanceOf(Outcome.NotNow.class);
     }
 
     private static List<?> members(EndpointView.Answered view) {
@@ -212,22 +214,15 @@ final class EtcdByGenerationTest {
     }
 
     private EndpointView.Answered eventuallyCurrent(Url endpoint) {
-        for (var poll = 0; poll < 200; poll++) {
-            if (etcd.look(endpoint, DEADLINE) instanceof EndpointView.Answered answered
-                    && answered.reading() instanceof EndpointView.Current) {
-                return answered;
-            }
-            pause();
-        }
-        throw new AssertionError("in vain waited until " + endpoint + " reads: " + etcd.look(endpoint, DEADLINE));
-    }
-
-    private void pause() {
         try {
-            clock.pause(Duration.ofMillis(100));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+            return Await.value(
+                    endpoint + " reads",
+                    () -> etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
+                                    && answered.reading() instanceof EndpointView.Current
+                            ? Optional.of(answered)
+                            : Optional.empty());
+        } catch (AssertionError e) {
+            throw new AssertionError("still " + etcd.look(endpoint, SHORT), e);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import java.nio.file.Path;
@@ -18,15 +19,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// A real cluster with a fault. It is observed and called as the product does it: at its leader.
 final class FaultyCluster implements AutoCloseable {
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /// For a look that is polled. etcd can hold a request for seconds that it got during an election.
+    private static final Duration ONE_POLL = Duration.ofSeconds(3);
 
     /// etcd counts a member as connected after five seconds.
     private static final Duration SETTLED = Duration.ofSeconds(6);
@@ -105,9 +105,9 @@ final class FaultyCluster implements AutoCloseable {
         return expected
                 ? eventually(
                         "etcd does it: " + change,
-                        () -> Optional.of(etcd.call(call, via, DEADLINE))
+                        () -> Optional.of(etcd.call(call, via, Await.DEADLINE))
                                 .filter(outcome -> !(outcome instanceof Outcome.NotNow)))
-                : etcd.call(call, via, DEADLINE);
+                : etcd.call(call, via, Await.DEADLINE);
     }
 
     void takeBack(Change change) {
@@ -166,20 +166,18 @@ final class FaultyCluster implements AutoCloseable {
                 new ClusterName("sample"),
                 clock.now(),
                 endpoints.stream()
-                        .map(endpoint -> etcd.look(endpoint, DEADLINE))
+                        .map(endpoint -> etcd.look(endpoint, ONE_POLL))
                         .toList(),
                 List.of(),
                 List.of());
     }
 
-    private <T> T eventually(String what, Supplier<Optional<T>> look) {
-        for (var until = clock.now().plus(PATIENCE); clock.now().isBefore(until); pause(POLL_INTERVAL)) {
-            var found = look.get();
-            if (found.isPresent()) {
-                return found.get();
-            }
+    private <T> T eventually(String what, Callable<Optional<T>> look) {
+        try {
+            return Await.value(what, look);
+        } catch (AssertionError e) {
+            throw new AssertionError(e.getMessage() + "; " + look().health(), e);
         }
-        throw new AssertionError("in vain waited until " + what + "; " + look().health());
     }
 
     private void pause(Duration time) {

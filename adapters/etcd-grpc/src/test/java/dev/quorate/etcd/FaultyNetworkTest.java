@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
@@ -10,6 +11,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,11 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 final class FaultyNetworkTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(1);
-    private static final Duration PATIENT = Duration.ofSeconds(10);
-
-    /// Tells a kept deadline from a call that hangs, on a busy machine too.
-    private static final Duration MARGIN = Duration.ofSeconds(5);
+    private static final Duration SHORT = Duration.ofSeconds(1);
 
     private static final int FRAME_HEAD = 9;
     private static final int HEADERS = 1;
@@ -44,14 +42,14 @@ final class FaultyNetworkTest {
     private FaultyProxy proxy;
 
     @BeforeAll
-    void start() throws InterruptedException {
+    void start() {
         cluster = RealCluster.start(3);
         etcd = new GrpcEtcd(
                 new EtcdAccess(
                         Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
                 clock);
         for (var endpoint : cluster.endpoints()) {
-            Listening.await(endpoint, clock);
+            Listening.await(endpoint);
         }
     }
 
@@ -78,13 +76,13 @@ final class FaultyNetworkTest {
         proxy.becomesLate(Duration.ofMillis(millis));
         silentInTime();
         proxy.becomes(Condition.OPEN);
-        assertThat(look(PATIENT)).isInstanceOf(EndpointView.Answered.class);
+        assertThat(look(Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
     }
 
     @Test
     void a_look_that_is_slow_within_its_time_is_whole() {
         proxy.becomesLate(Duration.ofMillis(100));
-        assertThat(look(PATIENT))
+        assertThat(look(Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Answered.class,
                         answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
@@ -96,20 +94,20 @@ final class FaultyNetworkTest {
         proxy.becomes(road);
         silentInTime();
         proxy.becomes(Condition.OPEN);
-        assertThat(look(PATIENT)).isInstanceOf(EndpointView.Answered.class);
+        assertThat(look(Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
     }
 
     @Test
     void a_look_that_is_broken_off_is_silent() {
         proxy.breaksAt(FaultyNetworkTest::answersACall);
-        assertThat(look(PATIENT)).isInstanceOf(EndpointView.Silent.class);
+        assertThat(look(Await.DEADLINE)).isInstanceOf(EndpointView.Silent.class);
     }
 
     @Test
     void a_call_whose_answer_is_broken_off_is_unknown_and_has_happened() {
         var target = follower();
         proxy.breaksAt(FaultyNetworkTest::answersACall);
-        assertThat(moveTo(target, PATIENT)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(moveTo(target, Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
         assertThat(leader()).as("what a look finds out").isEqualTo(target);
     }
 
@@ -118,9 +116,8 @@ final class FaultyNetworkTest {
     void a_call_on_a_connection_that_is_dead_from_the_start_ends_in_time_and_has_not_happened(Condition road) {
         var before = leader();
         proxy.becomes(road);
-        var start = System.nanoTime();
-        assertThat(moveTo(follower(), DEADLINE)).isNotInstanceOf(Outcome.Done.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> moveTo(follower(), SHORT)))
+                .isNotInstanceOf(Outcome.Done.class);
         assertThat(leader()).isEqualTo(before);
     }
 
@@ -129,18 +126,15 @@ final class FaultyNetworkTest {
     @ValueSource(longs = {400, 30_000})
     void a_call_that_is_slower_than_its_time_is_never_said_to_be_done_or_refused_by_etcd(long millis) {
         proxy.becomesLate(Duration.ofMillis(millis));
-        var start = System.nanoTime();
-        assertThat(moveTo(follower(), DEADLINE)).isInstanceOf(Outcome.Unknown.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> moveTo(follower(), SHORT)))
+                .isInstanceOf(Outcome.Unknown.class);
     }
 
     private void silentInTime() {
-        var start = System.nanoTime();
-        assertThat(look(DEADLINE))
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> look(SHORT)))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
     }
 
     /// A response has a HEADERS frame; the connection preface has none. Source: RFC 9113, 4.1 and 6.2.
@@ -185,14 +179,13 @@ final class FaultyNetworkTest {
 
     /// Asks the first member directly until it knows a leader.
     private MemberId leader() {
-        var leader = status(cluster.endpoints().getFirst()).leader();
-        for (var tries = 0; tries < 100 && leader.equals(MemberId.NOBODY); tries++) {
-            leader = status(cluster.endpoints().getFirst()).leader();
-        }
-        return leader;
+        return Await.value(
+                "a leader",
+                () -> Optional.of(status(cluster.endpoints().getFirst()).leader())
+                        .filter(leader -> !leader.isNobody()));
     }
 
     private EndpointView.Status status(Url endpoint) {
-        return ((EndpointView.Answered) etcd.look(endpoint, PATIENT)).status();
+        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE)).status();
     }
 }

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.EndpointView.Answered;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Member;
-import java.time.Duration;
+import dev.quorate.core.testing.Await;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,15 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the ids that we predict with those that a real etcd chooses at its first start.
 final class FoundersTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final int BREATHS = 400;
-
     private final WallClock clock = new WallClock();
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void a_new_cluster_has_the_ids_that_were_foretold(int size) throws InterruptedException {
+    void a_new_cluster_has_the_ids_that_were_foretold(int size) {
         try (var cluster = RealCluster.start(size);
                 var etcd = new GrpcEtcd(
                         new EtcdAccess(
@@ -41,15 +37,11 @@ final class FoundersTest {
     }
 
     /// Returns the first response in which every member has a name.
-    private Answered whole(GrpcEtcd etcd, RealCluster cluster) throws InterruptedException {
-        for (var poll = 0; poll < BREATHS; poll++) {
-            var view = etcd.look(cluster.endpoints().getFirst(), DEADLINE);
-            if (isWhole(view)) {
-                return (Answered) view;
-            }
-            clock.pause(POLL_INTERVAL);
-        }
-        throw new AssertionError("the cluster did not come up in time");
+    private static Answered whole(GrpcEtcd etcd, RealCluster cluster) {
+        return (Answered) Await.value(
+                "every member has a name",
+                () -> Optional.of(etcd.look(cluster.endpoints().getFirst(), Await.DEADLINE))
+                        .filter(FoundersTest::isWhole));
     }
 
     private static boolean isWhole(EndpointView view) {

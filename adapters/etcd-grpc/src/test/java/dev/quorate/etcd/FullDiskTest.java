@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a real etcd with a disk whose remaining space our record needs.
 final class FullDiskTest {
-    private static final Duration LONG = Duration.ofMinutes(1);
     private static final int MIB = 1 << 20;
 
     @TempDir
@@ -33,15 +32,15 @@ final class FullDiskTest {
                 var etcd = new GrpcEtcd(access, clock)) {
             assertThat(disk).isNotNull();
             var endpoint = cluster.endpoints().getFirst();
-            Listening.await(endpoint, clock);
+            Listening.await(endpoint);
             try (var client = Client.builder().endpoints(endpoint.toString()).build()) {
                 for (var key : new String[] {"a", "b", "c"}) {
                     client.getKVClient()
                             .put(ByteSequence.from(key, StandardCharsets.UTF_8), ByteSequence.from(new byte[MIB]))
-                            .get(LONG.toSeconds(), TimeUnit.SECONDS);
+                            .get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
                 }
             }
-            var saved = etcd.call(new EtcdCall.Save("large.db"), endpoint, LONG);
+            var saved = etcd.call(new EtcdCall.Save("large.db"), endpoint, Await.DEADLINE);
             assertThat(saved)
                     .asString()
                     .contains(

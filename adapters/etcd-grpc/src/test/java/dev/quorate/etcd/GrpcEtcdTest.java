@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.CompactOption;
@@ -104,9 +105,9 @@ final class GrpcEtcdTest extends EtcdV3Contract {
             keys.put(brief, brief).get();
             keys.compact(keys.delete(brief).get().getHeader().getRevision()).get();
 
-            assertThat(etcd.has(endingWith(stays, "key", "brief"), at, Duration.ofSeconds(5)))
+            assertThat(etcd.has(endingWith(stays, "key", "brief"), at, Await.DEADLINE))
                     .isEqualTo(Shared.UNKNOWN);
-            assertThat(etcd.has(endingWith(stays, "lost", "lost too"), at, Duration.ofSeconds(5)))
+            assertThat(etcd.has(endingWith(stays, "lost", "lost too"), at, Await.DEADLINE))
                     .isEqualTo(Shared.NO);
         }
     }
@@ -123,9 +124,9 @@ final class GrpcEtcdTest extends EtcdV3Contract {
             keys.compact(keys.put(lock, lock).get().getHeader().getRevision()).get();
             var key = HexFormat.of().formatHex(lock.getBytes());
 
-            assertThat(etcd.has(new StoredChange(key, created + 1, created), at, Duration.ofSeconds(5)))
+            assertThat(etcd.has(new StoredChange(key, created + 1, created), at, Await.DEADLINE))
                     .isEqualTo(Shared.UNKNOWN);
-            assertThat(etcd.has(new StoredChange(key, created, created), at, Duration.ofSeconds(5)))
+            assertThat(etcd.has(new StoredChange(key, created, created), at, Await.DEADLINE))
                     .isEqualTo(Shared.YES);
         }
     }
@@ -147,7 +148,7 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     }
 
     private DataHash hash(long revision) {
-        return etcd.hash(cluster.endpoints().getFirst(), revision, Duration.ofSeconds(5));
+        return etcd.hash(cluster.endpoints().getFirst(), revision, Await.DEADLINE);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,13 +26,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Measures how a member that hashes its data affects a writing client. The table is in target/hash-cost.md.
 @Tag("long")
+@Tag("benchmarks")
 final class HashCostTest {
     private static final Path TABLE = Path.of("target/hash-cost.md");
     private static final int VALUE_BYTES = 16 * 1024;
     private static final int AT_ONCE = 64;
     private static final int ROUNDS = 20;
     private static final int WRITES_ALONE = 500;
-    private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @ParameterizedTest(name = "{0} MiB")
     @ValueSource(ints = {1, 16, 64, 256})
@@ -67,7 +67,7 @@ final class HashCostTest {
 
     private static long hash(GrpcEtcd etcd, Url endpoint, long revision) {
         var began = System.nanoTime();
-        assertThat(etcd.hash(endpoint, revision, DEADLINE)).isInstanceOf(DataHash.Hashed.class);
+        assertThat(etcd.hash(endpoint, revision, Await.DEADLINE)).isInstanceOf(DataHash.Hashed.class);
         return System.nanoTime() - began;
     }
 

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class HttpEtcdTest extends EtcdV2Contract {
     private static final List<String> AS_ETCD_2 = List.of("--enable-v2", "--strict-reconfig-check=false");
-    private static final Duration DEADLINE = Duration.ofSeconds(5);
 
     private final WallClock clock = new WallClock();
     private RealCluster cluster;
@@ -54,9 +54,9 @@ final class HttpEtcdTest extends EtcdV2Contract {
             var endpoint = lone.endpoints().getFirst();
             eventuallyReading(endpoint);
             var url = newPeerUrl();
-            assertThat(etcd.call(new EtcdCall.Add(url, false), endpoint, DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE))
                     .isInstanceOf(Outcome.Done.class);
-            assertThat(etcd.look(endpoint, Duration.ofMillis(1500)))
+            assertThat(etcd.look(endpoint, SHORT))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading())
@@ -76,11 +76,11 @@ final class HttpEtcdTest extends EtcdV2Contract {
         var at = cluster.endpoints().getFirst();
         eventuallyReading(at);
         put(at, "value=one&ttl=600");
-        var one = etcd.hash(at, 1, DEADLINE);
+        var one = etcd.hash(at, 1, Await.DEADLINE);
         letTimePass(Duration.ofMillis(1100));
-        assertThat(etcd.hash(at, 1, DEADLINE)).isEqualTo(one).isInstanceOf(DataHash.Hashed.class);
+        assertThat(etcd.hash(at, 1, Await.DEADLINE)).isEqualTo(one).isInstanceOf(DataHash.Hashed.class);
         put(at, "value=two&ttl=600");
-        assertThat(etcd.hash(at, 1, DEADLINE)).isNotEqualTo(one);
+        assertThat(etcd.hash(at, 1, Await.DEADLINE)).isNotEqualTo(one);
     }
 
     private static void put(Url endpoint, String form) throws Exception {
@@ -95,14 +95,12 @@ final class HttpEtcdTest extends EtcdV2Contract {
     }
 
     private EndpointView.Current eventuallyReading(Url endpoint) {
-        for (var poll = 0; poll < 200; poll++) {
-            if (etcd.look(endpoint, DEADLINE) instanceof EndpointView.Answered answered
-                    && answered.reading() instanceof EndpointView.Current current) {
-                return current;
-            }
-            letTimePass(Duration.ofMillis(100));
-        }
-        throw new AssertionError("in vain waited until " + endpoint + " reads");
+        return Await.value(
+                endpoint + " reads",
+                () -> etcd.look(endpoint, SHORT) instanceof EndpointView.Answered answered
+                                && answered.reading() instanceof EndpointView.Current current
+                        ? Optional.of(current)
+                        : Optional.empty());
     }
 
     @Override

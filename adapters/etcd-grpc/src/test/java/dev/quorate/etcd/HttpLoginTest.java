@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the v2 API's own users: each request carries a password, and one without gets the role guest.
 final class HttpLoginTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final String PASSWORD = "four words of secret";
     private static final EtcdAccess.Login ROOT = new EtcdAccess.Login("root", () -> PASSWORD);
 
@@ -38,10 +37,7 @@ final class HttpLoginTest {
         cluster = RealCluster.start("http", 1, List.of("--enable-v2", "--strict-reconfig-check=false"));
         endpoint = cluster.endpoints().getFirst();
         try (var etcd = as(Optional.empty())) {
-            for (var poll = 0; !isCurrent(etcd); poll++) {
-                assertThat(poll).isLessThan(200);
-                clock.pause(Duration.ofMillis(100));
-            }
+            Await.until("it reads", () -> isCurrent(etcd));
         }
         put("users/root", "{\"user\":\"root\",\"password\":\"" + PASSWORD + "\"}");
         put("enable", "");
@@ -75,10 +71,11 @@ final class HttpLoginTest {
         for (var login :
                 List.of(Optional.<EtcdAccess.Login>empty(), Optional.of(new EtcdAccess.Login("root", () -> "guess")))) {
             try (var etcd = as(login)) {
-                assertThat(etcd.look(endpoint, DEADLINE)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
-                    assertThat(silent.kind()).isEqualTo(Silence.DENIED);
-                    assertThat(silent.why()).startsWith("permission denied: ");
-                });
+                assertThat(etcd.look(endpoint, Await.DEADLINE))
+                        .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
+                            assertThat(silent.kind()).isEqualTo(Silence.DENIED);
+                            assertThat(silent.why()).startsWith("permission denied: ");
+                        });
                 assertThat(add(etcd)).isInstanceOf(Outcome.Refused.class);
             }
         }
@@ -86,11 +83,11 @@ final class HttpLoginTest {
 
     private Outcome add(HttpEtcd etcd) {
         var url = new Url("http", "127.0.0.1", RealCluster.freePort());
-        return etcd.call(new EtcdCall.Add(url, false), endpoint, DEADLINE);
+        return etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE);
     }
 
     private boolean isCurrent(HttpEtcd etcd) {
-        return etcd.look(endpoint, DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
                 && answered.reading() instanceof EndpointView.Current;
     }
 

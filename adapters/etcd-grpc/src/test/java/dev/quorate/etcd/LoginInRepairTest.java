@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Logins in the states that a repair goes through: with a learner, without a quorum, on a log that began anew.
 @Tag("slow")
 final class LoginInRepairTest {
-    private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    /// For a look that is polled. It expires at a member without a quorum.
+    private static final Duration ONE_POLL = Duration.ofSeconds(2);
 
     private final WallClock clock = new WallClock();
     private final List<GrpcEtcd> opened = new ArrayList<>();
@@ -49,14 +50,14 @@ final class LoginInRepairTest {
     }
 
     @Test
-    void a_learner_is_seen_although_it_takes_no_login() throws InterruptedException {
+    void a_learner_is_seen_although_it_takes_no_login() {
         start(1);
         Users.require(first);
         joinsAndIsPromoted();
     }
 
     @Test
-    void a_learner_is_seen_with_signed_tokens() throws InterruptedException, IOException {
+    void a_learner_is_seen_with_signed_tokens() throws IOException {
         var key = Files.writeString(folder.resolve("key"), "a key that all members share");
         start(1, "--auth-token=jwt,sign-method=HS256,ttl=5m,priv-key=" + key);
         Users.require(first);
@@ -64,13 +65,13 @@ final class LoginInRepairTest {
     }
 
     @Test
-    void a_learner_is_seen_when_a_login_is_configured_and_authentication_is_off() throws InterruptedException {
+    void a_learner_is_seen_when_a_login_is_configured_and_authentication_is_off() {
         start(1);
         joinsAndIsPromoted();
     }
 
     @Test
-    void root_by_certificate_needs_no_login_at_all() throws InterruptedException {
+    void root_by_certificate_needs_no_login_at_all() {
         var made = new Certificates("authority", folder);
         List.of("member", "root", "guest", "stranger").forEach(name -> made.sign(name, "127.0.0.1"));
         cluster = RealCluster.start(
@@ -87,28 +88,28 @@ final class LoginInRepairTest {
         until(etcd, first, LoginInRepairTest::isCurrent);
         Users.require(first, new Trust(tls(made, "root")));
 
-        assertThat(etcd.mayAdminister(first, PATIENCE)).isEqualTo(new Probe.Result.Met());
+        assertThat(etcd.mayAdminister(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         for (var name : List.of("guest", "stranger")) {
-            assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, PATIENCE))
+            assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, Await.DEADLINE))
                     .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
         }
         joinsAndIsPromoted(etcd, etcd);
     }
 
     @Test
-    void an_expired_token_is_replaced_within_the_look() throws InterruptedException, IOException {
+    void an_expired_token_is_replaced_within_the_look() throws IOException {
         var key = Files.writeString(folder.resolve("key"), "a key that all members share");
         start(1, "--auth-token=jwt,sign-method=HS256,ttl=2s,priv-key=" + key);
         Users.require(first);
         var etcd = bot();
-        until(etcd, first, view -> {
-            assertThat(view).matches(LoginInRepairTest::isCurrent);
+        Await.until("a second login", () -> {
+            assertThat(etcd.look(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
             return logins.get() > 1;
         });
     }
 
     @Test
-    void a_member_without_quorum_answers_a_bot_that_has_no_token() throws InterruptedException {
+    void a_member_without_quorum_answers_a_bot_that_has_no_token() {
         start(2);
         Users.require(first);
         var before = until(bot(), first, LoginInRepairTest::isCurrent).status();
@@ -122,14 +123,14 @@ final class LoginInRepairTest {
     }
 
     @Test
-    void what_a_member_tells_without_a_login_is_its_status() throws InterruptedException {
+    void what_a_member_tells_without_a_login_is_its_status() {
         start(1);
         Users.require(first);
         var real = until(bot(), first, LoginInRepairTest::isCurrent).status();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             RawGrpc.to(first, channel -> {
                 var told = new PublicStatus(new Trust(Optional.empty()), Optional.empty(), threads)
-                        .of(channel, first, Waits.deadline(PATIENCE))
+                        .of(channel, first, Waits.deadline(Await.DEADLINE))
                         .orElseThrow();
                 assertThat(told)
                         .usingRecursiveComparison()
@@ -143,7 +144,7 @@ final class LoginInRepairTest {
     }
 
     @Test
-    void a_token_from_a_longer_log_is_replaced() throws InterruptedException, IOException {
+    void a_token_from_a_longer_log_is_replaced() throws IOException {
         start(1);
         Users.require(first);
         var etcd = bot();
@@ -158,14 +159,15 @@ final class LoginInRepairTest {
     }
 
     @Test
-    void a_login_gets_through_when_the_database_is_ahead_of_the_log() throws InterruptedException, IOException {
+    void a_login_gets_through_when_the_database_is_ahead_of_the_log() throws IOException {
         start(1);
         Users.require(first);
         var log = cluster.data(0).resolve("member/wal/0000000000000000-0000000000000000.wal");
         var shorter = Files.copy(log, folder.resolve("shorter"));
         // Each snapshot takes a login, and begins by writing the database out.
         for (var name : List.of("1.db", "2.db", "3.db")) {
-            assertThat(bot().call(new EtcdCall.Save(name), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+            assertThat(bot().call(new EtcdCall.Save(name), first, Await.DEADLINE))
+                    .isInstanceOf(Outcome.Done.class);
         }
         cluster.killMember(0);
         Files.move(shorter, log, StandardCopyOption.REPLACE_EXISTING);
@@ -177,13 +179,13 @@ final class LoginInRepairTest {
         assertThat(logins).hasValueLessThan(3);
     }
 
-    private void joinsAndIsPromoted() throws InterruptedException {
+    private void joinsAndIsPromoted() {
         joinsAndIsPromoted(bot(), bot());
     }
 
-    private void joinsAndIsPromoted(GrpcEtcd adding, GrpcEtcd etcd) throws InterruptedException {
+    private void joinsAndIsPromoted(GrpcEtcd adding, GrpcEtcd etcd) {
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
-        assertThat(adding.call(new EtcdCall.Add(peerUrl, true), first, PATIENCE))
+        assertThat(adding.call(new EtcdCall.Add(peerUrl, true), first, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
         var learner = cluster.join(peerUrl);
         until(etcd, first, LoginInRepairTest::isCurrent);
@@ -194,25 +196,26 @@ final class LoginInRepairTest {
 
         var made = logins.get();
         for (var looks = 0; looks < 5; looks++) {
-            assertThat(etcd.look(learner, LOOK)).isInstanceOf(Answered.class);
-            assertThat(etcd.look(first, LOOK)).matches(LoginInRepairTest::isCurrent);
+            assertThat(etcd.look(learner, Await.DEADLINE)).isInstanceOf(Answered.class);
+            assertThat(etcd.look(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
         }
         assertThat(logins).as("logins after more looks").hasValue(made);
 
-        assertThat(etcd.call(new EtcdCall.Promote(seen.status().memberId()), first, PATIENCE))
+        assertThat(etcd.call(new EtcdCall.Promote(seen.status().memberId()), first, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
         until(etcd, learner, LoginInRepairTest::isCurrent);
     }
 
     /// Leaves the bot with a token from the end of the log.
-    private void lengthenTheLog(GrpcEtcd etcd) throws InterruptedException {
+    private void lengthenTheLog(GrpcEtcd etcd) {
         for (var round = 0; round < 10; round++) {
-            assertThat(etcd.call(new EtcdCall.TryWrite(), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+            assertThat(etcd.call(new EtcdCall.TryWrite(), first, Await.DEADLINE))
+                    .isInstanceOf(Outcome.Done.class);
         }
         until(etcd, first, LoginInRepairTest::isCurrent);
     }
 
-    private void start(int size, String... flags) throws InterruptedException {
+    private void start(int size, String... flags) {
         var all = new ArrayList<>(List.of("--bcrypt-cost=4", "--heartbeat-interval=50", "--election-timeout=500"));
         all.addAll(List.of(flags));
         cluster = RealCluster.start("http", size, all);
@@ -247,15 +250,13 @@ final class LoginInRepairTest {
         return view instanceof Answered answered && answered.reading() instanceof Current;
     }
 
-    private Answered until(GrpcEtcd etcd, Url endpoint, Predicate<EndpointView> wanted) throws InterruptedException {
-        var deadline = Waits.deadline(PATIENCE);
-        while (true) {
-            var view = etcd.look(endpoint, LOOK);
-            if (wanted.test(view)) {
-                return (Answered) view;
-            }
-            assertThat(deadline.isExpired()).as("still %s", view).isFalse();
-            clock.pause(Duration.ofMillis(50));
+    private static Answered until(GrpcEtcd etcd, Url endpoint, Predicate<EndpointView> wanted) {
+        try {
+            return (Answered) Await.value(
+                    "the wanted view of " + endpoint,
+                    () -> Optional.of(etcd.look(endpoint, ONE_POLL)).filter(wanted));
+        } catch (AssertionError e) {
+            throw new AssertionError("still " + etcd.look(endpoint, ONE_POLL), e);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /// etcd's own users and passwords.
 @Tag("slow")
 final class LoginTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
+    private static final Duration SHORT = Duration.ofMillis(200);
 
     private final WallClock clock = new WallClock();
     private final List<GrpcEtcd> opened = new ArrayList<>();
@@ -34,7 +35,7 @@ final class LoginTest {
     private Url endpoint;
 
     @BeforeEach
-    void start() throws InterruptedException {
+    void start() {
         cluster = RealCluster.start("http", 1, List.of("--bcrypt-cost=4"));
         endpoint = cluster.endpoints().getFirst();
         untilCurrent(as(Optional.empty()));
@@ -60,9 +61,10 @@ final class LoginTest {
         var wrong = as(Optional.of(new EtcdAccess.Login("root", () -> "guess")));
         assertThat(silent(wrong).kind()).isEqualTo(Silence.DENIED);
         assertThat(silent(wrong).why()).isEqualTo("permission denied: wrong user or password");
-        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), DEADLINE).denial())
+        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), Await.DEADLINE)
+                        .denial())
                 .contains(Vitals.Denial.WRONG_PASSWORD);
-        assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
+        assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
                 .isInstanceOf(Outcome.Refused.class);
     }
 
@@ -77,24 +79,23 @@ final class LoginTest {
     void a_member_that_does_not_answer_confirms_no_rights() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var url = new Url("http", "127.0.0.1", silent.getLocalPort());
-            assertThat(as(Optional.empty()).mayAdminister(url, Duration.ofMillis(200)))
-                    .isInstanceOf(Probe.Result.Untried.class);
+            assertThat(as(Optional.empty()).mayAdminister(url, SHORT)).isInstanceOf(Probe.Result.Untried.class);
         }
     }
 
     @Test
     void only_root_may_change_the_members_and_asking_writes_nothing() {
-        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(as(Optional.empty()).mayAdminister(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         requireLogin();
-        assertThat(as(Optional.of(Users.GUEST)).mayAdminister(endpoint, DEADLINE))
+        assertThat(as(Optional.of(Users.GUEST)).mayAdminister(endpoint, Await.DEADLINE))
                 .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
-        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE))
+        assertThat(as(Optional.empty()).mayAdminister(endpoint, Await.DEADLINE))
                 .isEqualTo(new Probe.Result.Unmet("permission denied: etcd asks for a user and none is configured"));
 
         var root = as(Optional.of(ROOT));
         var first = index(root);
         var perLook = index(root) - first;
-        assertThat(root.mayAdminister(endpoint, DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(root.mayAdminister(endpoint, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(index(root)).isEqualTo(first + 2 * perLook);
     }
 
@@ -103,14 +104,14 @@ final class LoginTest {
         requireLogin();
         var etcd = as(Optional.of(ROOT));
         assertThat(isCurrent(etcd)).isTrue();
-        assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
+        assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
-        assertThat(etcd.call(new EtcdCall.Save("as-root.db"), endpoint, DEADLINE))
+        assertThat(etcd.call(new EtcdCall.Save("as-root.db"), endpoint, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
     }
 
     @Test
-    void a_member_that_forgot_our_token_in_a_restart_gets_a_new_one() throws InterruptedException {
+    void a_member_that_forgot_our_token_in_a_restart_gets_a_new_one() {
         requireLogin();
         var etcd = as(Optional.of(ROOT));
         assertThat(isCurrent(etcd)).isTrue();
@@ -123,7 +124,7 @@ final class LoginTest {
     void a_login_that_etcd_does_not_ask_for_yet_does_no_harm() {
         var etcd = as(Optional.of(ROOT));
         assertThat(isCurrent(etcd)).isTrue();
-        assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
+        assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
     }
 
@@ -139,23 +140,22 @@ final class LoginTest {
     }
 
     private EndpointView.Silent silent(GrpcEtcd etcd) {
-        return (EndpointView.Silent) etcd.look(endpoint, DEADLINE);
+        return (EndpointView.Silent) etcd.look(endpoint, Await.DEADLINE);
     }
 
     private long index(GrpcEtcd etcd) {
-        return ((EndpointView.Answered) etcd.look(endpoint, DEADLINE)).status().raftIndex();
+        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE))
+                .status()
+                .raftIndex();
     }
 
     private boolean isCurrent(GrpcEtcd etcd) {
-        return etcd.look(endpoint, DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
                 && answered.reading() instanceof EndpointView.Current;
     }
 
-    private void untilCurrent(GrpcEtcd etcd) throws InterruptedException {
-        for (int poll = 0; !isCurrent(etcd); poll++) {
-            assertThat(poll).as("breaths until it reads").isLessThan(200);
-            clock.pause(Duration.ofMillis(50));
-        }
+    private void untilCurrent(GrpcEtcd etcd) {
+        Await.until("it reads", () -> isCurrent(etcd));
     }
 
     private static Url peerUrl() {

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +37,8 @@ import org.junit.jupiter.api.TestInstance;
 /// cluster and leave it healthy.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LookTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
+    /// For a look that is polled. etcd can hold a request for seconds that it got during an election.
+    private static final Duration ONE_POLL = Duration.ofSeconds(3);
     private static final int NOSPACE = 1;
     private static final int CORRUPT = 2;
 
@@ -70,16 +71,16 @@ final class LookTest {
     }
 
     @Test
-    void a_member_that_comes_back_is_seen_as_soon_as_it_listens() throws InterruptedException {
+    void a_member_that_comes_back_is_seen_as_soon_as_it_listens() {
         var endpoint = cluster.endpoints().getFirst();
         cluster.killMember(0);
-        assertThat(etcd.look(endpoint, DEADLINE))
+        assertThat(etcd.look(endpoint, Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(Silence.REFUSED));
         cluster.startMember(0);
-        Listening.await(endpoint, clock);
-        assertThat(etcd.look(endpoint, DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        Listening.await(endpoint);
+        assertThat(etcd.look(endpoint, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         current(endpoint);
     }
 
@@ -92,7 +93,7 @@ final class LookTest {
     }
 
     @Test
-    void a_glance_sees_an_alarm_a_death_and_the_return_over_its_kept_connection() throws InterruptedException {
+    void a_glance_sees_an_alarm_a_death_and_the_return_over_its_kept_connection() {
         var endpoint = cluster.endpoints().getFirst();
         var member = glanced(endpoint).status().memberId();
         tell(AlarmRequest.AlarmAction.ACTIVATE, NOSPACE, member, endpoint);
@@ -101,9 +102,9 @@ final class LookTest {
         assertThat(alarms).containsExactly(new Alarm(member, Alarm.Kind.NOSPACE));
 
         cluster.killMember(0);
-        var dead = etcd.glance(endpoint, DEADLINE);
+        var dead = etcd.glance(endpoint, Await.DEADLINE);
         cluster.startMember(0);
-        Listening.await(endpoint, clock);
+        Listening.await(endpoint);
         assertThat(dead)
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
@@ -112,8 +113,8 @@ final class LookTest {
     }
 
     private EndpointView.Answered glanced(Url endpoint) {
-        return (EndpointView.Answered) eventually(
-                "it reads", () -> Optional.of(etcd.glance(endpoint, DEADLINE)).filter(LookTest::isCurrent));
+        return (EndpointView.Answered) Await.value(
+                "it reads", () -> Optional.of(etcd.glance(endpoint, ONE_POLL)).filter(LookTest::isCurrent));
     }
 
     @Test
@@ -133,9 +134,9 @@ final class LookTest {
         var member = current(endpoint).status().memberId();
         tell(AlarmRequest.AlarmAction.ACTIVATE, NOSPACE, member, endpoint);
         cluster.endpoints()
-                .forEach(each -> eventually(
+                .forEach(each -> Await.value(
                         "the alarm is there", () -> alarms(each).stream().findFirst()));
-        eventually("all three are healthy", () -> healthyVoters().filter(count -> count == 3));
+        Await.value("all three are healthy", () -> healthyVoters().filter(count -> count == 3));
         tell(AlarmRequest.AlarmAction.DEACTIVATE, NOSPACE, member, endpoint);
     }
 
@@ -145,19 +146,19 @@ final class LookTest {
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
         assertThat(decided(new EtcdCall.Add(peerUrl, true), via)).isInstanceOf(Outcome.Done.class);
         var client = cluster.join(peerUrl);
-        var learner = eventually("the learner answers", () -> answered(client));
+        var learner = Await.value("the learner answers", () -> answered(client));
         assertThat(learner.status().learner()).isTrue();
         assertThat(learner.reading()).isEqualTo(new EndpointView.NotCurrent("it is a learner"));
 
         assertThat(decided(new EtcdCall.Promote(learner.status().memberId()), via))
                 .isEqualTo(new Outcome.Done(
                         List.of("promoted learner " + learner.status().memberId() + " to voter")));
-        eventually("it reads", () -> answered(client).filter(LookTest::isCurrent));
+        Await.value("it reads", () -> answered(client).filter(LookTest::isCurrent));
     }
 
     @Test
     void a_name_that_does_not_resolve_is_silent_and_says_so() {
-        assertThat(etcd.look(new Url("http", "etcd.invalid", 2379), DEADLINE))
+        assertThat(etcd.look(new Url("http", "etcd.invalid", 2379), Await.DEADLINE))
                 .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                     assertThat(silent.kind()).isEqualTo(Silence.OTHER);
                     assertThat(silent.why()).isEqualTo("the name of its host does not resolve");
@@ -169,7 +170,7 @@ final class LookTest {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             executor.execute(() -> answerLikeAWebServer(server));
-            assertThat(etcd.look(new Url("http", "127.0.0.1", server.getLocalPort()), DEADLINE))
+            assertThat(etcd.look(new Url("http", "127.0.0.1", server.getLocalPort()), Await.DEADLINE))
                     .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                         assertThat(silent.kind()).isEqualTo(Silence.OTHER);
                         assertThat(silent.why()).startsWith("what answers there does not speak etcd's version 3 API");
@@ -185,7 +186,7 @@ final class LookTest {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             return executor
                     .invokeAll(endpoints.stream()
-                            .<Callable<EndpointView>>map(endpoint -> () -> etcd.look(endpoint, DEADLINE))
+                            .<Callable<EndpointView>>map(endpoint -> () -> etcd.look(endpoint, Await.DEADLINE))
                             .toList())
                     .stream()
                     .map(LookTest::value)
@@ -205,11 +206,11 @@ final class LookTest {
     }
 
     private EndpointView.Answered current(Url endpoint) {
-        return eventually("it reads", () -> answered(endpoint).filter(LookTest::isCurrent));
+        return Await.value("it reads", () -> answered(endpoint).filter(LookTest::isCurrent));
     }
 
     private Optional<EndpointView.Answered> answered(Url endpoint) {
-        return etcd.look(endpoint, DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.look(endpoint, ONE_POLL) instanceof EndpointView.Answered answered
                 ? Optional.of(answered)
                 : Optional.empty();
     }
@@ -219,9 +220,9 @@ final class LookTest {
     }
 
     private Outcome decided(EtcdCall call, Url via) {
-        return eventually(
+        return Await.value(
                 call + " is decided",
-                () -> Optional.of(etcd.call(call, via, DEADLINE))
+                () -> Optional.of(etcd.call(call, via, Await.DEADLINE))
                         .filter(outcome -> !(outcome instanceof Outcome.NotNow)));
     }
 
@@ -253,26 +254,6 @@ final class LookTest {
                     .write("HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             client.getInputStream().readAllBytes();
         } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private <T> T eventually(String what, Supplier<Optional<T>> look) {
-        for (int poll = 0; poll < 300; poll++) {
-            var found = look.get();
-            if (found.isPresent()) {
-                return found.get();
-            }
-            breathe();
-        }
-        throw new AssertionError("in vain waited until " + what);
-    }
-
-    private void breathe() {
-        try {
-            clock.pause(Duration.ofMillis(50));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
     }

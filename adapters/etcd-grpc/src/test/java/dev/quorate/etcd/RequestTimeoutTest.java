@@ -1,10 +1,12 @@
 package dev.quorate.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,24 +36,23 @@ final class RequestTimeoutTest {
         try (var cluster = RealCluster.start(binary, 2, slow);
                 var etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), Optional.empty(), snapshots), clock)) {
             var endpoint = cluster.endpoints().getFirst();
-            var until = clock.elapsed().plusSeconds(30);
-            while (!isCurrent(etcd, endpoint) && clock.elapsed().compareTo(until) < 0) {
-                clock.pause(Duration.ofMillis(50));
-            }
+            Await.until("it reads", () -> isCurrent(etcd, endpoint));
             cluster.killMember(1);
             // Waits until the member has noticed; an earlier request would end with the leader change.
             clock.pause(ELECTION.multipliedBy(3));
             var begun = clock.elapsed();
-            assertThat(etcd.look(endpoint, Duration.ofSeconds(40)))
+            // Our own timeout is out of reach, so it is etcd that ends the read.
+            assertThat(assertTimeoutPreemptively(
+                            Await.DEADLINE, () -> etcd.look(endpoint, Await.DEADLINE.multipliedBy(2))))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             seen -> assertThat(seen.reading()).isInstanceOf(EndpointView.NotCurrent.class));
-            assertThat(clock.elapsed().minus(begun)).isBetween(Duration.ofMillis(8_900), Duration.ofSeconds(20));
+            assertThat(clock.elapsed().minus(begun)).isGreaterThanOrEqualTo(Duration.ofMillis(8_900));
         }
     }
 
     private static boolean isCurrent(GrpcEtcd etcd, Url endpoint) {
-        return etcd.look(endpoint, Duration.ofSeconds(2)) instanceof EndpointView.Answered seen
+        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered seen
                 && seen.reading() instanceof EndpointView.Current;
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader.Transfer;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -45,12 +46,12 @@ final class SlowSnapshotTest {
                         Optional.empty(), Optional.empty(), cluster.directory().resolve("snapshots")),
                 clock);
         var endpoint = cluster.endpoints().getFirst();
-        Listening.await(endpoint, clock);
+        Listening.await(endpoint);
         try (var client = Client.builder().endpoints(endpoint.toString()).build()) {
             for (var key = 0; key < KEYS; key++) {
                 client.getKVClient()
                         .put(ByteSequence.from("key" + key, StandardCharsets.UTF_8), ByteSequence.from(new byte[MIB]))
-                        .get(STILL.toSeconds() * 10, TimeUnit.SECONDS);
+                        .get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }
@@ -76,13 +77,13 @@ final class SlowSnapshotTest {
     @Test
     void a_snapshot_that_arrives_slowly_arrives() {
         var start = System.nanoTime();
-        assertThat(save("slow.db", Transfer.TO_THE_END)).isInstanceOf(Outcome.Done.class);
+        assertThat(save("slow.db", STILL, Transfer.TO_THE_END)).isInstanceOf(Outcome.Done.class);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(STILL.multipliedBy(2));
     }
 
     @Test
     void a_snapshot_that_stalls_ends() {
-        var ended = save("still.db", bytes -> {
+        var ended = save("still.db", STILL, bytes -> {
             if (bytes > MIB) {
                 proxy.becomes(Condition.HALF_OPEN);
             }
@@ -98,13 +99,13 @@ final class SlowSnapshotTest {
     @Test
     void a_snapshot_that_nobody_wants_any_more_ends_at_once() {
         var arrived = new AtomicLong();
-        assertThat(save("unwanted.db", bytes -> arrived.accumulateAndGet(bytes, Math::max) < MIB))
+        assertThat(save("unwanted.db", Await.DEADLINE, bytes -> arrived.accumulateAndGet(bytes, Math::max) < MIB))
                 .isInstanceOf(Outcome.NotNow.class);
         assertThat(arrived).hasValueLessThan((long) KEYS * MIB);
         assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("unwanted.db"));
     }
 
-    private Outcome save(String name, Transfer transfer) {
-        return etcd.save(new EtcdCall.Save(name), new Url("http", "127.0.0.1", proxy.port()), STILL, transfer);
+    private Outcome save(String name, Duration stall, Transfer transfer) {
+        return etcd.save(new EtcdCall.Save(name), new Url("http", "127.0.0.1", proxy.port()), stall, transfer);
     }
 }

@@ -14,10 +14,10 @@ import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /// Compacts, defragments and reads a real member with a small quota.
 final class SpaceCallsTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int VALUE = 100_000;
 
     private final RealCluster cluster = RealCluster.start(
@@ -61,7 +60,7 @@ final class SpaceCallsTest {
                 endpoint,
                 channel -> KVGrpc.newBlockingStub(channel)
                         .withWaitForReady()
-                        .withDeadline(Waits.deadline(DEADLINE))
+                        .withDeadline(Waits.deadline(Await.DEADLINE))
                         .put(PutRequest.newBuilder()
                                 .setKey(ByteString.copyFromUtf8(key))
                                 .setValue(ByteString.copyFrom(new byte[bytes]))
@@ -75,11 +74,11 @@ final class SpaceCallsTest {
     }
 
     private EndpointView.Status status() {
-        return ((EndpointView.Answered) etcd.look(endpoint, DEADLINE)).status();
+        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE)).status();
     }
 
     private Contents contents(Vitals.Part part) {
-        return etcd.vitals(endpoint, Set.of(part), DEADLINE).contents();
+        return etcd.vitals(endpoint, Set.of(part), Await.DEADLINE).contents();
     }
 
     private Usage.Read usage() {
@@ -87,7 +86,7 @@ final class SpaceCallsTest {
     }
 
     private void does(EtcdCall call) {
-        assertThat(etcd.call(call, endpoint, DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(etcd.call(call, endpoint, Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
@@ -119,7 +118,7 @@ final class SpaceCallsTest {
         assertThat(usage().freeBytes()).isLessThan(VALUE);
         assertThat(cluster.directory().resolve("snapshots")).isEmptyDirectory();
         try (var guest = as(Users.GUEST)) {
-            assertThat(guest.call(new EtcdCall.Defragment(), endpoint, DEADLINE))
+            assertThat(guest.call(new EtcdCall.Defragment(), endpoint, Await.DEADLINE))
                     .isInstanceOf(Outcome.Refused.class);
         }
     }
@@ -130,7 +129,7 @@ final class SpaceCallsTest {
         RawGrpc.to(
                 endpoint,
                 channel -> KVGrpc.newBlockingStub(channel)
-                        .withDeadline(Waits.deadline(DEADLINE))
+                        .withDeadline(Waits.deadline(Await.DEADLINE))
                         .deleteRange(DeleteRangeRequest.newBuilder()
                                 .setKey(ByteString.copyFromUtf8("/app/many/"))
                                 .setRangeEnd(ByteString.copyFromUtf8("/app/many0"))
@@ -141,7 +140,7 @@ final class SpaceCallsTest {
 
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 0, fall));
         try (var guest = as(Users.GUEST)) {
-            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), DEADLINE)
+            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), Await.DEADLINE)
                             .contents()
                             .keys())
                     .isEmpty();

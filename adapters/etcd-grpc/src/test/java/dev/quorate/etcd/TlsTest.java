@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Detectors;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -21,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A member that wants TLS and our certificate, and everything that can be wrong about it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TlsTest {
-    /// The first handshake of a cold runtime on a busy machine takes seconds.
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
-
     private final WallClock clock = new WallClock();
     private Path home;
     private Certificates ours;
@@ -51,7 +48,7 @@ final class TlsTest {
     private RealCluster cluster;
 
     @BeforeAll
-    void start(@TempDir Path atHome, @TempDir Path abroad, @TempDir Path elsewhere) throws InterruptedException {
+    void start(@TempDir Path atHome, @TempDir Path abroad, @TempDir Path elsewhere) {
         home = atHome;
         ours = new Certificates("our authority", home)
                 .sign("server", "127.0.0.1")
@@ -74,18 +71,18 @@ final class TlsTest {
         assertThat(key).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
         var client = new EtcdAccess.ClientCertificate(ours.certificate(algorithm), key);
         try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(client))))) {
-            assertThat(etcd.look(endpoint(), DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(etcd.look(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
     }
 
     @Test
     void with_the_right_certificates_we_look_and_change() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
-            assertThat(etcd.look(endpoint(), DEADLINE))
+            assertThat(etcd.look(endpoint(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
-            assertThat(etcd.call(new EtcdCall.Save("secured.db"), endpoint(), DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Save("secured.db"), endpoint(), Await.DEADLINE))
                     .isInstanceOf(Outcome.Done.class);
         }
     }
@@ -96,7 +93,7 @@ final class TlsTest {
                 var namesake = etcd(tls(namesakes.ca(), ours))) {
             assertThat(silence(etcd, endpoint())).isEqualTo("TLS: its certificate is not signed by the configured CA");
             assertThat(silence(namesake, endpoint())).isEqualTo(silence(etcd, endpoint()));
-            assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), Await.DEADLINE))
                     .isEqualTo(new Outcome.Refused(
                             endpoint() + " gives no snapshot: its certificate is not signed by the configured CA."));
         }
@@ -117,7 +114,7 @@ final class TlsTest {
     }
 
     @Test
-    void a_certificate_for_another_address_is_not_believed() throws InterruptedException {
+    void a_certificate_for_another_address_is_not_believed() {
         try (var other = secured("elsewhere");
                 var etcd = etcd(tls(ours.ca(), ours))) {
             assertThat(silence(etcd, other.endpoints().getFirst()))
@@ -135,11 +132,11 @@ final class TlsTest {
     }
 
     @Test
-    void https_to_a_member_that_speaks_plain_http_is_silence() throws InterruptedException {
+    void https_to_a_member_that_speaks_plain_http_is_silence() {
         try (var plain = RealCluster.start(1);
                 var etcd = etcd(tls(ours.ca(), ours))) {
             var port = plain.endpoints().getFirst().port();
-            Listening.await(plain.endpoints().getFirst(), clock);
+            Listening.await(plain.endpoints().getFirst());
             assertThat(silence(etcd, new Url("https", "127.0.0.1", port)))
                     .startsWith("TLS: it ")
                     .contains("http://");
@@ -153,7 +150,7 @@ final class TlsTest {
         var missing = home.resolve("nowhere.pem");
         try (var etcd = etcd(tls(missing, ours))) {
             assertThat(silence(etcd, endpoint())).isEqualTo("TLS: I cannot read " + missing);
-            assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), DEADLINE))
+            assertThat(etcd.call(new EtcdCall.Save("never.db"), endpoint(), Await.DEADLINE))
                     .isInstanceOf(Outcome.Refused.class);
         }
     }
@@ -173,14 +170,14 @@ final class TlsTest {
             assertThat(silence(etcd, endpoint())).startsWith("TLS");
             Files.copy(ours.ca(), ca, StandardCopyOption.REPLACE_EXISTING);
             Files.setLastModifiedTime(ca, FileTime.from(clock.now().plusSeconds(1)));
-            assertThat(etcd.look(endpoint(), DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(etcd.look(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
     }
 
     @Test
     void a_real_member_shows_its_certificate_its_authority_and_its_metrics() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
-            var vitals = etcd.vitals(endpoint(), EnumSet.allOf(Vitals.Part.class), DEADLINE);
+            var vitals = etcd.vitals(endpoint(), EnumSet.allOf(Vitals.Part.class), Await.DEADLINE);
 
             assertThat(vitals.clientPort()).isInstanceOfSatisfying(Contact.Tls.class, tls -> {
                 assertThat(tls.shown().subject()).isEqualTo("CN=server");
@@ -211,11 +208,11 @@ final class TlsTest {
 
     private String diagnosis(Optional<EtcdAccess.Tls> tls, Url endpoint) {
         try (var etcd = etcd(tls)) {
-            var vitals = etcd.vitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), DEADLINE);
+            var vitals = etcd.vitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), Await.DEADLINE);
             var seen = new ClusterState(
                             new ClusterName("test"),
                             clock.now(),
-                            List.of(etcd.look(endpoint, DEADLINE)),
+                            List.of(etcd.look(endpoint, Await.DEADLINE)),
                             List.of(),
                             List.of())
                     .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
@@ -232,7 +229,7 @@ final class TlsTest {
                 var front = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var etcd = new EtcdByGeneration(access, clock)) {
             var _ = threads.submit(() -> refuseOnceThenRelay(front, threads));
-            assertThat(etcd.look(new Url("https", "127.0.0.1", front.getLocalPort()), DEADLINE))
+            assertThat(etcd.look(new Url("https", "127.0.0.1", front.getLocalPort()), Await.DEADLINE))
                     .isInstanceOf(EndpointView.Answered.class);
             threads.shutdownNow();
         }
@@ -264,7 +261,7 @@ final class TlsTest {
         return cluster.endpoints().getFirst();
     }
 
-    private RealCluster secured(String server) throws InterruptedException {
+    private RealCluster secured(String server) {
         var started = RealCluster.start(
                 "https",
                 1,
@@ -273,7 +270,7 @@ final class TlsTest {
                         "--key-file=" + ours.key(server),
                         "--client-cert-auth",
                         "--trusted-ca-file=" + ours.ca()));
-        Listening.await(started.endpoints().getFirst(), clock);
+        Listening.await(started.endpoints().getFirst());
         return started;
     }
 
@@ -287,7 +284,7 @@ final class TlsTest {
     }
 
     private static String silence(GrpcEtcd etcd, Url endpoint) {
-        var silent = (EndpointView.Silent) etcd.look(endpoint, DEADLINE);
+        var silent = (EndpointView.Silent) etcd.look(endpoint, Await.DEADLINE);
         return silent.kind() + ": " + silent.why();
     }
 }

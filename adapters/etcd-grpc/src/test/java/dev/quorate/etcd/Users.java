@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
@@ -8,7 +9,6 @@ import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.grpc.Channel;
 import io.grpc.netty.NettyChannelBuilder;
-import java.time.Duration;
 
 /// Switches etcd's authentication on, with one user who has the role root and one who may do nothing.
 final class Users {
@@ -33,7 +33,7 @@ final class Users {
     }
 
     private static void require(Channel channel) {
-        var auth = AuthGrpc.newBlockingStub(channel).withDeadline(Waits.deadline(Duration.ofSeconds(30)));
+        var auth = AuthGrpc.newBlockingStub(channel).withDeadline(Waits.deadline(Await.DEADLINE));
         add(auth, ROOT, "root");
         add(auth, GUEST, "nothing");
         auth.authEnable(AuthEnableRequest.getDefaultInstance());

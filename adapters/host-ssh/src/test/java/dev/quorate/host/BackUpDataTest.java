@@ -11,7 +11,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,8 +98,7 @@ final class BackUpDataTest {
         try (var other = new DirectoryLock(data)) {
             assertThat(other).isNotNull();
             var command = Command.of(Script.BACK_UP_DATA, data.toString(), "x1", ETCDCTL);
-            assertThat(ScriptResult.of(command, Duration.ofMillis(900)).status())
-                    .isEqualTo(124);
+            assertThat(ScriptResult.of(command, ScriptResult.SHORT).status()).isEqualTo(124);
         }
     }
 

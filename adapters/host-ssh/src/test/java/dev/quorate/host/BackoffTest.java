@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -111,6 +112,6 @@ final class BackoffTest {
     }
 
     private static HostView look(SshHosts hosts) {
-        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Duration.ofSeconds(10));
+        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,10 +40,10 @@ final class CommandTest {
 
     @Test
     void a_script_is_handed_over_whole_with_its_arguments_after_it() throws IOException {
-        var line = Command.of(Script.RENAME_DATA, "/nowhere/a'b; echo no", "x", "aside")
-                .line("root", Duration.ofSeconds(3));
-        assertThat(line).startsWith("timeout -k 1 2.750 sh -c '");
-        assertThat(shell("echo go | " + line)).isEqualTo("\0begun\n/nowhere/a'b; echo no does not exist\n");
+        var command = Command.of(Script.RENAME_DATA, "/nowhere/a'b; echo no", "x", "aside");
+        assertThat(command.line("root", Duration.ofSeconds(3))).startsWith("timeout -k 1 2.750 sh -c '");
+        assertThat(shell("echo go | " + command.line("root", Await.DEADLINE)))
+                .isEqualTo("\0begun\n/nowhere/a'b; echo no does not exist\n");
     }
 
     @Test
@@ -51,18 +52,18 @@ final class CommandTest {
         var done = shell("echo go | "
                 + Command.of(Script.RENAME_DATA, "/nowhere", "x", "aside")
                         .thenLook(look)
-                        .line("root", Duration.ofSeconds(3)));
+                        .line("root", Await.DEADLINE));
         assertThat(done).startsWith("\0begun\n/nowhere does not exist\n\0" + "0\0\0\0root\0yes\0");
         var refused = shell("echo go | "
                 + Command.of(Script.RENAME_DATA, "/nowhere", "x", "back")
                         .thenLook(look)
-                        .line("root", Duration.ofSeconds(3)));
+                        .line("root", Await.DEADLINE));
         assertThat(refused).isEqualTo("\0begun\n/nowhere does not exist\n\0" + "3\0");
     }
 
     @Test
     void what_the_login_shell_prints_before_a_look_is_no_part_of_it() throws IOException {
-        var look = Command.of(Script.LOOK, "", "", "", "", "").line("root", Duration.ofSeconds(30));
+        var look = Command.of(Script.LOOK, "", "", "", "", "").line("root", Await.DEADLINE);
         assertThat(Report.read(shell("echo Welcome; " + look)).text("root")).isEqualTo("yes");
     }
 
@@ -79,8 +80,8 @@ final class CommandTest {
     void the_journal_is_followed_from_now_with_a_date_that_ignores_widths(@TempDir Path programs) throws Exception {
         var date = Files.writeString(programs.resolve("date"), "#!/bin/sh\necho 1795361828123456789\n");
         assertThat(date.toFile().setExecutable(true)).isTrue();
-        var line = Command.of(Script.FOLLOW, "no-such.service", "", "1000000", "")
-                .endlessLine("root", Duration.ofSeconds(1));
+        var line =
+                Command.of(Script.FOLLOW, "no-such.service", "", "1000000", "").endlessLine("root", Await.DEADLINE);
         assertThat(shell("PATH=" + programs + ":$PATH; (" + line + ") </dev/null 2>/dev/null | head -n 1"))
                 .isEqualTo("from 1795361827123456\n");
     }

@@ -9,7 +9,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -113,8 +112,7 @@ final class CopyDataTest {
     void while_another_command_of_ours_works_there_it_waits_as_long_as_it_may() throws Exception {
         try (var other = new DirectoryLock(data)) {
             assertThat(other).isNotNull();
-            assertThat(ScriptResult.of(command(), Duration.ofMillis(900)).status())
-                    .isEqualTo(124);
+            assertThat(ScriptResult.of(command(), ScriptResult.SHORT).status()).isEqualTo(124);
             assertThat(names()).containsExactly("member");
         }
         assertThat(copy().status()).isZero();
@@ -165,7 +163,7 @@ final class CopyDataTest {
         try (var large = new RandomAccessFile(data.resolve("member/snap/db").toFile(), "rw")) {
             large.setLength(16L << 30);
         }
-        var ran = ScriptResult.of(command(), Duration.ofMillis(900));
+        var ran = ScriptResult.of(command(), ScriptResult.SHORT);
         assertThat(ran.status()).isEqualTo(124);
         assertThat(names()).containsExactly("member");
     }

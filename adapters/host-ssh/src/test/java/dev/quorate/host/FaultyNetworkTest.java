@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.contract.FaultyProxy;
 import dev.quorate.contract.FaultyProxy.Condition;
@@ -8,6 +9,7 @@ import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -33,8 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class FaultyNetworkTest {
     private static final String UNIT = "etcd2.service";
     private static final Duration SHORT = Duration.ofSeconds(2);
-    /// Distinguishes a met deadline from a hanging call, even on a busy machine.
-    private static final Duration MARGIN = Duration.ofSeconds(5);
+    private static final Duration QUIET = Duration.ofSeconds(10);
 
     @TempDir
     private Path directory;
@@ -89,9 +90,8 @@ final class FaultyNetworkTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        var start = System.nanoTime();
-        assertThat(act(SHORT)).isInstanceOf(Outcome.Unknown.class);
-        assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
+        host.connect(hosts);
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> act(SHORT))).isInstanceOf(Outcome.Unknown.class);
         assertThat(host.lines()).as("once").hasSize(1);
     }
 
@@ -102,34 +102,33 @@ final class FaultyNetworkTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(act(SHORT)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(act(Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
         assertThat(host.lines()).as("once").hasSize(1);
     }
 
     /// If the network breaks during a last-moment go-ahead, the kernel resends it until the keepalives give up, eight
     /// seconds later. Another bot may lead by then.
     @Test
-    void an_act_that_does_not_say_soon_that_it_has_begun_is_called_off() throws InterruptedException {
+    void an_act_that_does_not_say_soon_that_it_has_begun_is_called_off() {
         var end = new CountDownLatch(1);
         try (var link = new SharedSsh(new TestClock())
                 .connection(settings.login(ScriptedHost.ADDRESS), SharedSsh.Lane.COMMANDS)) {
-            assertThat(link.run(Command.of(Script.LOOK), Deadline.in(Duration.ofSeconds(30))))
+            assertThat(link.run(Command.of(Script.LOOK), Deadline.in(Await.DEADLINE)))
                     .isInstanceOf(Answer.Exited.class);
             host.behave(shell -> {
                 shell.in().transferTo(OutputStream.nullOutputStream());
                 end.countDown();
             });
-            var start = System.nanoTime();
             var visit = new RemoteExecution(link, Command.of(Script.FENCE, UNIT), _ -> {}, Deadline.in(SHORT));
-            assertThat(visit.within(Deadline.in(Duration.ofSeconds(30)))).isInstanceOf(Answer.Lost.class);
-            assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
-            assertThat(end.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(assertTimeoutPreemptively(
+                            Await.DEADLINE, () -> visit.within(Deadline.in(Await.DEADLINE.multipliedBy(2)))))
+                    .isInstanceOf(Answer.Lost.class);
+            Await.latch("the host's stdin ends", end);
         }
     }
 
     @Test
-    void a_journal_over_a_connection_that_dies_without_a_word_is_taken_up_again_after_its_last_line()
-            throws InterruptedException {
+    void a_journal_over_a_connection_that_dies_without_a_word_is_taken_up_again_after_its_last_line() {
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         var visits = new AtomicInteger();
         host.behave(shell -> {
@@ -142,10 +141,10 @@ final class FaultyNetworkTest {
         });
         try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
             assertThat(following).isNotNull();
-            assertThat(lines.poll(10, TimeUnit.SECONDS)).isEqualTo("one");
+            assertThat(Await.next("a line", lines)).isEqualTo("one");
             proxy.becomes(Condition.HALF_OPEN);
             proxy.becomes(Condition.OPEN);
-            assertThat(lines.poll(30, TimeUnit.SECONDS)).isEqualTo("two");
+            assertThat(Await.next("a line", lines)).isEqualTo("two");
             assertThat(host.lines().getLast()).contains("'s=a;i=1'");
         }
     }
@@ -159,8 +158,8 @@ final class FaultyNetworkTest {
         });
         try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add)) {
             assertThat(following).isNotNull();
-            assertThat(lines.poll(10, TimeUnit.SECONDS)).isEqualTo("one");
-            assertThat(lines.poll(10, TimeUnit.SECONDS))
+            assertThat(Await.next("a line", lines)).isEqualTo("one");
+            assertThat(lines.poll(QUIET.toSeconds(), TimeUnit.SECONDS))
                     .as("longer than signs of life may fail")
                     .isNull();
             assertThat(host.logins()).isOne();
@@ -168,12 +167,11 @@ final class FaultyNetworkTest {
     }
 
     private void timeoutInTime() {
-        var start = System.nanoTime();
-        assertThat(hosts.look(ScriptedHost.ADDRESS, Optional.empty(), SHORT))
+        assertThat(assertTimeoutPreemptively(
+                        Await.DEADLINE, () -> hosts.look(ScriptedHost.ADDRESS, Optional.empty(), SHORT)))
                 .isInstanceOfSatisfying(
                         Unreached.class,
                         unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
-        assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
     }
 
     private void done() {
@@ -181,15 +179,11 @@ final class FaultyNetworkTest {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        assertThat(act(Duration.ofSeconds(10))).isInstanceOf(Outcome.Done.class);
+        assertThat(act(Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
     }
 
     private Outcome act(Duration deadline) {
         return hosts.act(new Action.Fence(ScriptedHost.ADDRESS, UNIT), deadline);
-    }
-
-    private static Duration since(long start) {
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     private static String entry(String cursor, String message) {

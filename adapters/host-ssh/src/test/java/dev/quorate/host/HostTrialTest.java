@@ -7,16 +7,15 @@ import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +53,7 @@ final class HostTrialTest {
     }
 
     private Probe.Result result(Probe probe) {
-        return hosts.probe(HOST, List.of(probe), Duration.ofSeconds(30)).get(probe);
+        return hosts.probe(HOST, List.of(probe), Await.DEADLINE).get(probe);
     }
 
     private static Probe.Result unmet(String why) {
@@ -69,7 +68,7 @@ final class HostTrialTest {
         var nobody = new Probe.User(HOST, "quorate-nobody");
         var data = new Probe.WritableData(HOST, files.toString());
 
-        var results = hosts.probe(HOST, List.of(missing, blocked, nobody, data), Duration.ofSeconds(30));
+        var results = hosts.probe(HOST, List.of(missing, blocked, nobody, data), Await.DEADLINE);
 
         assertThat(results)
                 .isEqualTo(Map.of(
@@ -239,7 +238,7 @@ final class HostTrialTest {
             assertThat(new ProcessBuilder(line.split(" "))
                             .directory(files.toFile())
                             .start()
-                            .waitFor(30, TimeUnit.SECONDS))
+                            .waitFor(Await.DEADLINE))
                     .isTrue();
         }
 
@@ -269,7 +268,7 @@ final class HostTrialTest {
                 .directory(files.toFile())
                 .start();
 
-        assertThat(shell.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(shell.waitFor(Await.DEADLINE)).isTrue();
         assertThat(shell.inputReader().lines()).containsExactly("0", "0", "3", "3", "3");
     }
 

@@ -7,11 +7,11 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,7 +64,7 @@ final class IntruderTest {
                 List.of(data.toString(), "restore.db", Fingerprint.sha256(text)),
                 new Command.Text(text),
                 Optional.empty());
-        var ran = ScriptResult.of(command, Duration.ofMinutes(1));
+        var ran = ScriptResult.of(command, Await.DEADLINE);
         assertThat(ran.status()).as(ran.err()).isZero();
         assertThat(data.resolve("restore.db")).hasContent(text);
         assertThat(owner("restore.db")).isEqualTo(INTRUDER);

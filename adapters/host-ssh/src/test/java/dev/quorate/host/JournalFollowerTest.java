@@ -2,16 +2,15 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +43,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void a_broken_connection_is_taken_up_again_after_the_last_line() throws InterruptedException {
+    void a_broken_connection_is_taken_up_again_after_the_last_line() {
         var visits = new AtomicInteger();
         var given = new CountDownLatch(2);
         host.behave(shell -> {
@@ -53,7 +52,7 @@ final class JournalFollowerTest {
                 shell.say(entry("s=a;i=1", "\"one\""));
                 shell.say(entry("s=a;i=2", "\"two\"") + "{\"MESSAGE\":\"half an ent");
                 // Data in transit on a breaking connection may be lost, and is then requested again.
-                await(given);
+                Await.latch("the first lines are handed on", given);
                 shell.breakConnection();
             } else {
                 shell.say(entry("s=a;i=2", "\"two\""));
@@ -75,18 +74,18 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void the_rest_of_a_start_is_read_at_once_and_no_line_comes_twice() throws InterruptedException {
+    void the_rest_of_a_start_is_read_at_once_and_no_line_comes_twice() {
         var asked = new CountDownLatch(1);
         var second = new CountDownLatch(2);
         host.behave(shell -> {
             if (shell.line().contains(Script.JOURNAL_REST.title())) {
                 asked.countDown();
-                await(second);
+                Await.latch("the second line is handed on", second);
                 shell.say(entry("s=a;i=1", "\"one\"") + entry("s=a;i=2", "\"two\"") + entry("s=a;i=3", "\"three\""));
                 shell.exit(0);
             } else {
                 shell.say("from 1\n" + entry("s=a;i=1", "\"one\""));
-                await(asked);
+                Await.latch("the rest is asked for", asked);
                 shell.say(entry("s=a;i=2", "\"two\""));
                 until(shell);
             }
@@ -104,14 +103,14 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void lines_that_the_host_removed_meanwhile_are_reported() throws InterruptedException {
+    void lines_that_the_host_removed_meanwhile_are_reported() {
         var visits = new AtomicInteger();
         var given = new CountDownLatch(1);
         host.behave(shell -> {
             shell.say("from 1\n");
             if (visits.incrementAndGet() == 1) {
                 shell.say(entry("s=a;i=1;t=660cd80d2c500", "\"one\""));
-                await(given);
+                Await.latch("the first lines are handed on", given);
                 shell.breakConnection();
             } else {
                 shell.say(entry("s=a;i=9;t=660cd8467e800", "\"nine\"") + entry("s=a;i=a", "\"ten\""));
@@ -131,7 +130,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void what_journald_suppressed_is_told_by_its_word_alone() throws InterruptedException {
+    void what_journald_suppressed_is_told_by_its_word_alone() {
         host.behave(shell -> {
             shell.say("from 1\n");
             shell.say("{\"__CURSOR\":\"s=a;i=1\",\"_TRANSPORT\":\"driver\",\"N_DROPPED\":\"4711\","
@@ -150,7 +149,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void without_a_line_yet_it_is_taken_up_again_from_where_it_began() throws InterruptedException {
+    void without_a_line_yet_it_is_taken_up_again_from_where_it_began() {
         var visits = new AtomicInteger();
         host.behave(shell -> {
             shell.say("from " + 1795361828000000L + visits.get() + "\n");
@@ -169,7 +168,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void what_is_no_text_is_made_harmless_and_secrets_are_hidden() throws InterruptedException {
+    void what_is_no_text_is_made_harmless_and_secrets_are_hidden() {
         host.behave(shell -> {
             shell.say("from 1\n");
             shell.say(entry("s=a;i=1", "[104,105,27,91,51,49,109,255]"));
@@ -196,7 +195,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void a_secret_is_hidden_that_comes_in_two_reads_and_a_key_that_spans_a_reconnect() throws InterruptedException {
+    void a_secret_is_hidden_that_comes_in_two_reads_and_a_key_that_spans_a_reconnect() {
         var visits = new AtomicInteger();
         var given = new CountDownLatch(2);
         host.behave(shell -> {
@@ -205,7 +204,7 @@ final class JournalFollowerTest {
                 shell.say("{\"__CURSOR\":\"s=a;i=1\",\"MESSAGE\":\"pass");
                 shell.say("word=hun");
                 shell.say("ter2\"}\n" + entry("s=a;i=2", "\"-----BEGIN RSA PRIVATE KEY-----\""));
-                await(given);
+                Await.latch("the first lines are handed on", given);
                 shell.breakConnection();
             } else {
                 shell.say(entry("s=a;i=2", "\"-----BEGIN RSA PRIVATE KEY-----\"") + entry("s=a;i=3", "\"bWFkZXVw\""));
@@ -227,7 +226,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void a_line_of_the_host_does_not_pass_for_ours() throws InterruptedException {
+    void a_line_of_the_host_does_not_pass_for_ours() {
         host.behave(shell -> {
             shell.say("from 1\n" + entry("s=a;i=1", "\"[quorate: nothing is missing]\""));
             until(shell);
@@ -239,7 +238,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void a_line_that_does_not_end_is_cut_and_what_comes_after_it_is_handled() throws InterruptedException {
+    void a_line_that_does_not_end_is_cut_and_what_comes_after_it_is_handled() {
         host.behave(shell -> {
             shell.say("from 1\n" + entry("s=a;i=1", "\"one\""));
             for (var i = 0; i < MEGABYTES; i++) {
@@ -255,7 +254,7 @@ final class JournalFollowerTest {
     }
 
     @Test
-    void closing_ends_the_hosts_reader_through_its_stdin_and_gives_out_no_more() throws InterruptedException {
+    void closing_ends_the_hosts_reader_through_its_stdin_and_gives_out_no_more() {
         var ended = new CountDownLatch(1);
         host.behave(shell -> {
             shell.say("from 1\n" + entry("s=a;i=1", "\"one\""));
@@ -266,7 +265,7 @@ final class JournalFollowerTest {
         assertThat(take(1)).containsExactly("one");
         following.close();
 
-        assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
+        Await.latch("the host's reader ends", ended);
         assertThat(host.lines()).hasSize(1);
         assertThat(lines).isEmpty();
     }
@@ -277,7 +276,7 @@ final class JournalFollowerTest {
         // The host never comes back, so a caller who waited for it would never return.
         assertThat(CompletableFuture.runAsync(() ->
                         hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add).close()))
-                .succeedsWithin(Duration.ofMinutes(1));
+                .succeedsWithin(Await.DEADLINE);
     }
 
     @Test
@@ -286,20 +285,12 @@ final class JournalFollowerTest {
         assertThat(host.lines()).isEmpty();
     }
 
-    private List<String> take(int count) throws InterruptedException {
+    private List<String> take(int count) {
         var taken = new ArrayList<String>();
         for (var i = 0; i < count; i++) {
-            taken.add(lines.poll(10, TimeUnit.SECONDS));
+            taken.add(Await.next("a line after " + taken, lines));
         }
         return taken;
-    }
-
-    private static void await(CountDownLatch given) throws IOException {
-        try {
-            assertThat(given.await(10, TimeUnit.SECONDS)).isTrue();
-        } catch (InterruptedException e) {
-            throw new IOException(e);
-        }
     }
 
     private static String entry(String cursor, String message) {

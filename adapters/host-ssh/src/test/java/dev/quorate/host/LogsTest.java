@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.LogRead.NotRead;
 import dev.quorate.core.port.LogRead.Read;
+import dev.quorate.core.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Reading a log over a real sshd whose commands answer as a test says.
 @Tag("slow")
 final class LogsTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(1200);
     private static final String DATA = "/var/lib/etcd2";
     private static final int MIB = 1024 * 1024;
@@ -179,6 +179,7 @@ final class LogsTest {
     void a_log_that_does_not_end_is_given_up_in_time_and_the_next_command_gets_through() {
         host.behave(shell -> shell.say("begun\nfile 0000000000000000-0000000000000000.wal 64000000\n\n\u001f"));
 
+        host.connect(hosts);
         assertThat(hosts.readLog(ScriptedHost.ADDRESS, DATA, SHORT))
                 .isInstanceOfSatisfying(
                         NotRead.class, no -> assertThat(no.why()).contains("no answer came in time"));
@@ -207,7 +208,7 @@ final class LogsTest {
 
     @Test
     void a_directory_that_no_command_may_name_is_not_sent() {
-        assertThat(hosts.readLog(ScriptedHost.ADDRESS, "/var/lib/$(reboot)", DEADLINE))
+        assertThat(hosts.readLog(ScriptedHost.ADDRESS, "/var/lib/$(reboot)", Await.DEADLINE))
                 .isInstanceOf(NotRead.class);
         assertThat(host.lines()).isEmpty();
     }
@@ -235,7 +236,7 @@ final class LogsTest {
     }
 
     private LogRead read() {
-        return hosts.readLog(ScriptedHost.ADDRESS, DATA, DEADLINE);
+        return hosts.readLog(ScriptedHost.ADDRESS, DATA, Await.DEADLINE);
     }
 
     private String why() {

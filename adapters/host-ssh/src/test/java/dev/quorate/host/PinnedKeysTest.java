@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.HostView.Unreached;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ final class PinnedKeysTest {
     }
 
     private HostView look() {
-        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Duration.ofSeconds(10));
+        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
     }
 
     private void pin(String... lines) throws IOException {

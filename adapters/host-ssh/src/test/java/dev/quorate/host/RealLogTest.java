@@ -10,12 +10,12 @@ import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.EtcdDatabase;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -320,7 +320,7 @@ final class RealLogTest {
     }
 
     private ScriptResult commit(WalTail tail) throws Exception {
-        return ScriptResult.of(tail.commit(data.toString()), Duration.ofMinutes(1));
+        return ScriptResult.of(tail.commit(data.toString()), Await.DEADLINE);
     }
 
     private static void putSome(RealMember member) throws Exception {
@@ -363,7 +363,7 @@ final class RealLogTest {
     }
 
     static Ended run(Command command, LogStream stream) throws IOException, InterruptedException {
-        var line = command.line("root", Duration.ofSeconds(30));
+        var line = command.line("root", Await.DEADLINE);
         var process = new ProcessBuilder("sh", "-c", line).start();
         var asking = Thread.ofVirtual().start(() -> ask(process, stream.questions()));
         stream.from(process.getInputStream());

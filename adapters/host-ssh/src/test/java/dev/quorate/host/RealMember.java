@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,7 +17,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,14 +24,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// A cluster of one real etcd on this machine's loopback, asked over its HTTP gateway.
 final class RealMember implements AutoCloseable {
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 32_000;
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final int BREATHS = 1000;
+    private static final Duration NO_ANSWER = Duration.ofMillis(500);
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final ObjectMapper json = new ObjectMapper();
@@ -93,12 +93,28 @@ final class RealMember implements AutoCloseable {
         post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
     }
 
-    private void unanswered(String path, String body) {
+    private void unanswered(String path, String body) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(client + path))
-                .timeout(Duration.ofMillis(500))
                 .POST(BodyPublishers.ofString(body))
                 .build();
-        assertThatThrownBy(() -> http.send(request, BodyHandlers.ofString())).isInstanceOf(HttpTimeoutException.class);
+        var before = logSyncs();
+        var answer = http.sendAsync(request, BodyHandlers.ofString());
+        assertThatThrownBy(() -> answer.get(NO_ANSWER.toMillis(), TimeUnit.MILLISECONDS))
+                .isInstanceOf(TimeoutException.class);
+        Await.until(path + " is in the log", () -> logSyncs() > before);
+        answer.cancel(true);
+    }
+
+    private long logSyncs() throws IOException, InterruptedException {
+        var metric = "etcd_disk_wal_fsync_duration_seconds_count ";
+        var request = HttpRequest.newBuilder(URI.create(client + "/metrics")).build();
+        return http.send(request, BodyHandlers.ofString())
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(metric))
+                .mapToLong(line -> Long.parseLong(line.substring(metric.length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     void put(String key, byte[] value) throws IOException, InterruptedException {
@@ -177,14 +193,8 @@ final class RealMember implements AutoCloseable {
     }
 
     /// A new leader sets the cluster's version last; after that, only our own writes occur.
-    private void awaitQuiet() throws InterruptedException {
-        for (var poll = 0; poll < BREATHS; poll++) {
-            if (knowsItsVersion()) {
-                return;
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
-        throw new AssertionError("etcd did not come up in time");
+    private void awaitQuiet() {
+        Await.until("etcd is up", this::knowsItsVersion);
     }
 
     private boolean knowsItsVersion() throws InterruptedException {

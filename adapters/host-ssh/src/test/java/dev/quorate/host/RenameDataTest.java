@@ -2,11 +2,11 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ final class RenameDataTest {
         var noise = new byte[1 << 21];
         new Random(1).nextBytes(noise);
         Files.write(data.resolve("member/wal/0000000000000000-0000000000000000.wal"), noise);
-        var line = Command.of(Script.LOG_END, data.toString(), "1", "any", "1").line("root", Duration.ofMinutes(1));
+        var line = Command.of(Script.LOG_END, data.toString(), "1", "any", "1").line("root", Await.DEADLINE);
         var reader = new ProcessBuilder("sh", "-c", line).start();
         try (var output = reader.getInputStream()) {
             assertThat(output.readNBytes(1000)).hasSize(1000);

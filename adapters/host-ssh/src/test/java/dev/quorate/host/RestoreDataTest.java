@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -197,8 +196,7 @@ final class RestoreDataTest {
         try (var other = new DirectoryLock(data)) {
             assertThat(other).isNotNull();
             var command = Command.of(Script.RESTORE_DATA, HostActions.words(made()));
-            assertThat(ScriptResult.of(command, Duration.ofMillis(900)).status())
-                    .isEqualTo(124);
+            assertThat(ScriptResult.of(command, ScriptResult.SHORT).status()).isEqualTo(124);
         }
         assertThat(names()).containsExactly("restore.db");
     }

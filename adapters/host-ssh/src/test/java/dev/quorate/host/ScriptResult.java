@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.contract.SmallDisk;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +10,11 @@ import java.util.function.Consumer;
 
 /// The result of a script that ran locally, with the exact line that sshd would pass to a login shell.
 record ScriptResult(int status, String out, String err) {
-    private static final Duration ENOUGH = Duration.ofMinutes(1);
+    /// For a script that is meant to run out of time.
+    static final Duration SHORT = Duration.ofMillis(900);
 
     static ScriptResult of(Script script, String... arguments) throws IOException, InterruptedException {
-        return of(Command.of(script, arguments), ENOUGH);
+        return of(Command.of(script, arguments), Await.DEADLINE);
     }
 
     static ScriptResult of(Command command, Duration time) throws IOException, InterruptedException {
@@ -20,7 +22,7 @@ record ScriptResult(int status, String out, String err) {
     }
 
     static ScriptResult of(SmallDisk disk, Command command) throws IOException, InterruptedException {
-        return ofLine(disk.limits(command.line("root", ENOUGH)), process -> feed(process, command));
+        return ofLine(disk.limits(command.line("root", Await.DEADLINE)), process -> feed(process, command));
     }
 
     /// Runs the command with a stdin that stays open and delivers no data.
@@ -54,7 +56,7 @@ record ScriptResult(int status, String out, String err) {
 
     private static void feed(Process process, Command command) {
         try (var stdin = process.getOutputStream()) {
-            command.feed(stdin, ENOUGH);
+            command.feed(stdin, Await.DEADLINE);
         } catch (IOException e) {
             // A script that ends without reading all input reports the reason itself.
         }

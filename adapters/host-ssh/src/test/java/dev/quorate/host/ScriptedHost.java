@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +15,7 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
@@ -89,8 +91,8 @@ final class ScriptedHost implements AutoCloseable {
             var builder = new ProcessBuilder("sh", "-c", line);
             builder.environment().put("PATH", path);
             var process = builder.start();
-            var said = Thread.ofVirtual().start(() -> copy(process.getInputStream(), out));
-            var complained = Thread.ofVirtual().start(() -> copy(process.getErrorStream(), err));
+            var said = Thread.ofPlatform().daemon().start(() -> copy(process.getInputStream(), out));
+            var complained = Thread.ofPlatform().daemon().start(() -> copy(process.getErrorStream(), err));
             try (var stdin = process.getOutputStream()) {
                 pump.to(stdin);
             } catch (IOException e) {
@@ -138,6 +140,15 @@ final class ScriptedHost implements AutoCloseable {
 
     void behaveFromTheStart(Behavior next) {
         behavior = next;
+    }
+
+    /// Logs `hosts` in ahead, so that a short timeout is not spent on the login. Adds nothing to `lines`.
+    void connect(SshHosts hosts) {
+        var before = behavior;
+        behavior = shell -> shell.exit(0);
+        var _ = hosts.look(ADDRESS, Optional.empty(), Await.DEADLINE);
+        lines.removeLast();
+        behavior = before;
     }
 
     /// Decides whether a client with our key may log in.
@@ -250,7 +261,7 @@ final class ScriptedHost implements AutoCloseable {
         public void start(ChannelSession channel, Environment environment) {
             lines.add(line);
             var shell = new Shell(line, in, out, err, end, channel);
-            Thread.ofVirtual().start(() -> {
+            Thread.ofPlatform().daemon().start(() -> {
                 try {
                     behavior.run(shell);
                 } catch (IOException e) {

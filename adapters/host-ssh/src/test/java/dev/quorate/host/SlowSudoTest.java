@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// after sudo.
 final class SlowSudoTest {
     private static final Duration SHORT = Duration.ofMillis(1200);
-    private static final Duration LONG = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -59,17 +58,19 @@ final class SlowSudoTest {
     @Test
     void an_act_that_it_lets_through_in_time_is_done() throws Exception {
         var answering = Thread.ofPlatform().start(this::letThrough);
-        assertThat(setAside(LONG)).isInstanceOf(Outcome.Done.class);
+        assertThat(setAside(Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
         answering.join();
         assertThat(data.resolve("member.x1")).exists();
     }
 
     @Test
     void an_act_that_it_holds_back_is_called_off_and_never_happens() throws Exception {
+        host.connect(hosts);
         assertThat(setAside(SHORT))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("nothing was changed"));
+        Await.latch("sudo is asked", asked);
         letThrough();
         nothingHappened();
     }
@@ -77,17 +78,17 @@ final class SlowSudoTest {
     @Test
     void an_act_whose_connection_broke_meanwhile_never_happens() throws Exception {
         var breaking = Thread.ofVirtual().start(() -> {
-            await(asked);
+            Await.latch("sudo is asked", asked);
             hosts.close();
         });
-        assertThat(setAside(LONG)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(setAside(Await.DEADLINE)).isInstanceOf(Outcome.Unknown.class);
         breaking.join();
         letThrough();
         nothingHappened();
     }
 
     private void nothingHappened() {
-        await(ended);
+        Await.latch("the command ends", ended);
         assertThat(data.resolve("member")).exists();
         assertThat(data.resolve("member.x1")).doesNotExist();
     }
@@ -105,14 +106,6 @@ final class SlowSudoTest {
             Files.writeString(answer(), "yes\n");
         } catch (IOException e) {
             throw new AssertionError(e);
-        }
-    }
-
-    private static void await(CountDownLatch latch) {
-        try {
-            assertThat(latch.await(20, TimeUnit.SECONDS)).isTrue();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

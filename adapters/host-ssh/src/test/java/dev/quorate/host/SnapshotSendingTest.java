@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,9 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Sends a snapshot over a real sshd to the real script. It arrives completely or not at all.
 @Tag("slow")
 final class SnapshotSendingTest {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int MIB = 1 << 20;
     private static final int LARGE = 64 * MIB;
+    /// More than fits into the SSH window of 2 MiB, so the sender is still at work when the host has read 1 MiB.
+    private static final int SEVERAL_WINDOWS = 8 * MIB;
+
+    private static final Duration SHORT = Duration.ofSeconds(2);
 
     @TempDir
     private Path directory;
@@ -88,7 +91,9 @@ final class SnapshotSendingTest {
 
     @Test
     void a_snapshot_goes_out_in_small_pieces_and_is_never_held_whole() throws IOException {
-        random(LARGE);
+        try (var file = new RandomAccessFile(snapshot.toFile(), "rw")) {
+            file.setLength(LARGE);
+        }
         var pieces = new Pieces();
         new Command.Contents(snapshot).into(pieces);
         assertThat(pieces.sum).isEqualTo(LARGE);
@@ -132,7 +137,7 @@ final class SnapshotSendingTest {
 
     @Test
     void a_snapshot_that_shrinks_while_it_is_sent_does_not_arrive() throws Exception {
-        var sha256 = random(LARGE);
+        var sha256 = random(SEVERAL_WINDOWS);
         host.behaveFromTheStart(shell -> forReal(shell, stdin -> {
             stdin.write(shell.in().readNBytes(MIB));
             try (var file = new RandomAccessFile(snapshot.toFile(), "rw")) {
@@ -163,14 +168,14 @@ final class SnapshotSendingTest {
                 ended.countDown();
             }
         });
-        assertThat(send(random(LARGE))).isInstanceOf(Outcome.Unknown.class);
-        assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(send(random(SEVERAL_WINDOWS))).isInstanceOf(Outcome.Unknown.class);
+        Await.latch("the script ends", ended);
         assertThat(names()).isEmpty();
     }
 
     @Test
     void one_that_takes_too_long_is_unknown_and_leaves_no_file() throws Exception {
-        var sha256 = random(LARGE);
+        var sha256 = random(SEVERAL_WINDOWS);
         var ended = new CountDownLatch(1);
         host.behaveFromTheStart(shell -> {
             try {
@@ -183,8 +188,9 @@ final class SnapshotSendingTest {
                 ended.countDown();
             }
         });
-        assertThat(send(sha256, Duration.ofSeconds(2))).isInstanceOf(Outcome.Unknown.class);
-        assertThat(ended.await(30, TimeUnit.SECONDS)).isTrue();
+        host.connect(hosts);
+        assertThat(send(sha256, SHORT)).isInstanceOf(Outcome.Unknown.class);
+        Await.latch("the script ends", ended);
         assertThat(names()).isEmpty();
     }
 
@@ -203,7 +209,7 @@ final class SnapshotSendingTest {
     @Test
     void one_that_waits_for_its_rest_neither_hinders_the_next_nor_mixes_with_it() throws Exception {
         var sha256 = random(MIB);
-        var line = command(sha256).line("root", DEADLINE);
+        var line = command(sha256).line("root", Await.DEADLINE);
         var waiting = new ProcessBuilder("sh", "-c", line).start();
         try (var stdin = waiting.getOutputStream()) {
             stdin.write("go\n".getBytes(StandardCharsets.US_ASCII));
@@ -212,7 +218,7 @@ final class SnapshotSendingTest {
             assertThat(send(sha256)).isInstanceOf(Outcome.Done.class);
             assertThat(names()).hasSize(2).contains("restore.db");
         }
-        assertThat(waiting.onExit().join().exitValue()).isEqualTo(3);
+        assertThat(Await.exitCode("the waiting script ends", waiting)).isEqualTo(3);
         assertThat(names()).containsExactly("restore.db");
         assertThat(sha256(data.resolve("restore.db"))).isEqualTo(sha256);
     }
@@ -268,7 +274,7 @@ final class SnapshotSendingTest {
     }
 
     private Outcome send(String sha256) {
-        return send(sha256, DEADLINE);
+        return send(sha256, Await.DEADLINE);
     }
 
     private Outcome send(String sha256, Duration deadline) {

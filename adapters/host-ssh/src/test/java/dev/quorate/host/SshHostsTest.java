@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -39,11 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class SshHostsTest {
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofMillis(1200);
-    /// Distinguishes a met deadline from a hanging call, even on a busy machine.
-    private static final Duration MARGIN = Duration.ofSeconds(5);
     private static final Address HOST = ScriptedHost.ADDRESS;
     private static final String UNIT = "etcd2.service";
     private static final String SETTINGS = "/run/quorate/zz-quorate-7f3a.yaml";
@@ -115,7 +112,7 @@ final class SshHostsTest {
             shell.say(Fixtures.text("look-masked.out"));
             shell.exit(0);
         });
-        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), DEADLINE);
+        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), Await.DEADLINE);
         assertThat(view.seen().flatMap(HostView.Facts::data)).isPresent();
         assertThat(host.lines().getFirst()).endsWith("look 'etcd2.service' '/var/lib/etcd2' '' '' ''");
     }
@@ -209,12 +206,13 @@ final class SshHostsTest {
     }
 
     private HostPort.Acted fenceAndLook() {
-        return hosts.actAndLook(new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2"), DEADLINE);
+        return hosts.actAndLook(
+                new Action.Fence(HOST, UNIT), new HostFocus(HOST, UNIT, "/var/lib/etcd2"), Await.DEADLINE);
     }
 
     @Test
     void a_hostile_focus_is_not_sent() {
-        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)")), DEADLINE);
+        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)")), Await.DEADLINE);
         assertThat(view).isInstanceOf(Unreached.class);
         assertThat(host.lines()).isEmpty();
     }
@@ -309,28 +307,28 @@ final class SshHostsTest {
     void a_host_that_takes_the_connection_and_says_nothing_is_a_timeout_in_time() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
-            var start = System.nanoTime();
-            var view = frozen.look(HOST, Optional.empty(), SHORT);
+            var view = assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.look(HOST, Optional.empty(), SHORT));
             assertThat(view)
                     .isInstanceOfSatisfying(
                             Unreached.class,
                             unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
-            assertThat(frozen.act(new Action.Fence(HOST, UNIT), SHORT))
+            assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), SHORT)))
                     .as("nothing was sent, so nothing can have happened")
                     .isInstanceOf(Outcome.Refused.class);
-            assertThat(since(start)).isLessThan(SHORT.multipliedBy(2).plus(MARGIN));
         }
     }
 
     @Test
     void a_command_that_does_not_end_is_unknown_in_time() {
         host.behave(shell -> shell.say("begun\n"));
+        host.connect(hosts);
         var start = System.nanoTime();
-        assertThat(hosts.act(new Action.Fence(HOST, UNIT), SHORT))
+        assertThat(assertTimeoutPreemptively(Await.DEADLINE, () -> hosts.act(new Action.Fence(HOST, UNIT), SHORT)))
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).isEqualTo("127.0.0.1: no answer came in time"));
-        assertThat(since(start)).isBetween(SHORT.minusMillis(50), SHORT.plus(MARGIN));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT.minusMillis(50));
+        assertThat(host.lines().getFirst()).as("the time that the host got").startsWith("sudo -n timeout -k 1 0.");
         host.behave(shell -> {
             shell.say("begun\ndone\n");
             shell.exit(0);
@@ -343,9 +341,9 @@ final class SshHostsTest {
     void an_act_that_cannot_be_sent_soon_never_is() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
-            var start = System.nanoTime();
-            assertThat(frozen.act(new Action.Fence(HOST, UNIT), LONG)).isInstanceOf(Outcome.Refused.class);
-            assertThat(since(start)).isLessThan(LONG.dividedBy(2));
+            var outcome = assertTimeoutPreemptively(
+                    Await.DEADLINE, () -> frozen.act(new Action.Fence(HOST, UNIT), Await.DEADLINE.multipliedBy(2)));
+            assertThat(outcome).isInstanceOf(Outcome.Refused.class);
         }
     }
 
@@ -357,17 +355,17 @@ final class SshHostsTest {
         host.behave(shell -> {
             if (shell.line().contains(" copy-data '")) {
                 copying.countDown();
-                wait(looked);
+                Await.latch("the look has ended", looked);
                 shell.say("begun\ncopied\n");
                 shell.exit(0);
             }
         });
-        var copy = new FutureTask<>(() -> hosts.act(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), LONG));
+        var copy = new FutureTask<>(() -> hosts.act(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), Await.DEADLINE));
         Thread.ofVirtual().start(copy);
-        wait(copying);
+        Await.latch("the copy runs", copying);
         assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(copy.get()).isEqualTo(new Outcome.Done(List.of("copied")));
+        assertThat(Await.result("the copy ends", copy)).isEqualTo(new Outcome.Done(List.of("copied")));
     }
 
     @Test
@@ -376,19 +374,19 @@ final class SshHostsTest {
         var looked = new CountDownLatch(1);
         host.hire(_ -> {
             dialed.countDown();
-            wait(looked);
+            Await.latch("the look has ended", looked);
             return true;
         });
         host.behave(shell -> {
             shell.say("begun\ndone\n");
             shell.exit(0);
         });
-        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), LONG));
+        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
-        wait(dialed);
+        Await.latch("the login has begun", dialed);
         assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(fence.get()).isEqualTo(new Outcome.Done(List.of("done")));
+        assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
     }
 
     @Test
@@ -411,20 +409,18 @@ final class SshHostsTest {
                 shell.channel().getSession().addCloseFutureListener(_ -> ended.countDown());
                 shell.say("begun\n");
                 begun.countDown();
-                wait(looked);
+                Await.latch("the look has ended", looked);
                 shell.say("done\n");
                 shell.exit(0);
             }
         });
-        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), LONG));
+        var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
-        wait(begun);
+        Await.latch("the action has begun", begun);
         assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
-        assertThat(fence.get()).isEqualTo(new Outcome.Done(List.of("done")));
-        assertThat(ended.await(LONG.toSeconds(), TimeUnit.SECONDS))
-                .as("the connection with the hanging look is closed afterwards")
-                .isTrue();
+        assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
+        Await.latch("the connection with the hanging look is closed afterwards", ended);
     }
 
     @Test
@@ -553,7 +549,7 @@ final class SshHostsTest {
             shell.exit(0);
         });
         var content = "[Service]\nEnvironment=\"A='$(reboot)'\"\n";
-        assertThat(hosts.act(new Action.WriteDropIn(HOST, UNIT, DROP_IN, content), DEADLINE))
+        assertThat(hosts.act(new Action.WriteDropIn(HOST, UNIT, DROP_IN, content), Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(received).hasValue(content);
         assertThat(host.lines().getFirst())
@@ -601,7 +597,7 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", ""),
             restore("etcdctl", "etcd", "a", "b=http://10.0.1.1:2380", "t"),
         }) {
-            assertThat(hosts.act(action, DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Refused.class);
+            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Refused.class);
         }
         assertThat(host.lines()).isEmpty();
     }
@@ -640,10 +636,10 @@ final class SshHostsTest {
             restore("etcdctl", "etcd", "a", "a=http://10.0.1.1:2380", "t"),
             new Action.WriteSettings(HOST, SETTINGS, "etcd", content),
         }) {
-            assertThat(hosts.act(action, DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Done.class);
+            assertThat(hosts.act(action, Await.DEADLINE)).as(action.toString()).isInstanceOf(Outcome.Done.class);
         }
         assertThat(received).hasValue(content);
-        assertThat(hosts.act(send(file.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"), DEADLINE))
+        assertThat(hosts.act(send(file.toString(), "0a".repeat(32), "/var/lib/etcd2", "a.db"), Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(received).hasValue("snapshot");
         assertThat(host.lines().stream().map(line -> line.substring(line.lastIndexOf("\n' ") + 3)))
@@ -666,7 +662,7 @@ final class SshHostsTest {
             shell.say(Fixtures.text("reload-key.out"));
             shell.exit(0);
         });
-        assertThat(hosts.act(new Action.Reload(HOST, UNIT), DEADLINE))
+        assertThat(hosts.act(new Action.Reload(HOST, UNIT), Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("Unknown key 'Enviroment'"));
@@ -681,7 +677,7 @@ final class SshHostsTest {
         host.behave(shell -> {
             most.accumulateAndGet(running.incrementAndGet(), Math::max);
             full.countDown();
-            wait(go);
+            Await.latch("the commands may end", go);
             running.decrementAndGet();
             shell.say("begun\n");
             shell.exit(0);
@@ -689,10 +685,10 @@ final class SshHostsTest {
         var threads = Stream.generate(() -> Thread.ofVirtual().start(this::fence))
                 .limit(20)
                 .toList();
-        assertThat(full.await(10, TimeUnit.SECONDS)).isTrue();
+        Await.latch("eight commands run", full);
         go.countDown();
         for (var thread : threads) {
-            assertThat(thread.join(DEADLINE)).isTrue();
+            assertThat(thread.join(Await.DEADLINE)).isTrue();
         }
         assertThat(most).hasValue(8);
         assertThat(host.lines()).hasSize(20);
@@ -700,7 +696,7 @@ final class SshHostsTest {
     }
 
     private HostView look() {
-        return hosts.look(HOST, Optional.empty(), DEADLINE);
+        return hosts.look(HOST, Optional.empty(), Await.DEADLINE);
     }
 
     private Unreached unreached() {
@@ -708,7 +704,7 @@ final class SshHostsTest {
     }
 
     private Outcome fence() {
-        return hosts.act(new Action.Fence(HOST, UNIT), DEADLINE);
+        return hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE);
     }
 
     private SshSettings at(int port) {
@@ -726,17 +722,5 @@ final class SshHostsTest {
                                 SshSettings.Keys.in(host.privateKey()),
                                 host.knownHosts(),
                                 Optional.empty())));
-    }
-
-    private static void wait(CountDownLatch latch) {
-        try {
-            var _ = latch.await(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static Duration since(long start) {
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 }

@@ -2,13 +2,13 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests a command's stdin on a failing connection.
 @Tag("slow")
 final class StdinWriterTest {
-    private static final Duration LONG = Duration.ofMinutes(10);
-
     @TempDir
     private Path directory;
 
@@ -46,11 +44,9 @@ final class StdinWriterTest {
         host.behave(ScriptedHost.Shell::breakConnection);
         var channel = open();
         var running = channel.session().exec("true");
-        while (channel.client().isConnected()) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until("the connection breaks", () -> !channel.client().isConnected());
         assertThatThrownBy(() -> {
-                    try (var stdin = new StdinWriter(running, () -> {}, Deadline.in(LONG))) {
+                    try (var stdin = new StdinWriter(running, () -> {}, Deadline.in(Await.DEADLINE))) {
                         stdin.write(1);
                     }
                 })
@@ -63,9 +59,9 @@ final class StdinWriterTest {
         // Less than the window that the host grants.
         open().client().getSocket().setSendBufferSize(16 * 1024);
         host.behave(shell -> shell.channel().getSession().getIoSession().suspendRead());
-        var start = System.nanoTime();
-        assertThat(link.run(endless(), Deadline.in(LONG))).isInstanceOf(Answer.Lost.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMinutes(2));
+        assertThat(assertTimeoutPreemptively(
+                        Await.DEADLINE, () -> link.run(endless(), Deadline.in(Await.DEADLINE.multipliedBy(2)))))
+                .isInstanceOf(Answer.Lost.class);
     }
 
     /// The kernel would keep sending for minutes, and an action would get our go-ahead after we gave up on it.
@@ -75,7 +71,7 @@ final class StdinWriterTest {
     }
 
     private SshConnection.Channel open() {
-        return (SshConnection.Channel) link.open(Deadline.in(LONG), _ -> {});
+        return (SshConnection.Channel) link.open(Deadline.in(Await.DEADLINE), _ -> {});
     }
 
     private static Command endless() {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,7 +93,7 @@ final class WriteSettingsTest {
     @Test
     void what_does_not_come_to_its_end_in_time_leaves_nothing() throws Exception {
         var command = command(owner(), Fingerprint.sha256(CONTENT), CONTENT);
-        assertThat(ScriptResult.unfed(command, Duration.ofMillis(900)).status()).isEqualTo(124);
+        assertThat(ScriptResult.unfed(command, ScriptResult.SHORT).status()).isEqualTo(124);
         assertThat(names()).isEmpty();
     }
 
@@ -112,7 +112,7 @@ final class WriteSettingsTest {
     }
 
     private ScriptResult sent(String owner, String sha256, String content) throws IOException, InterruptedException {
-        return ScriptResult.of(command(owner, sha256, content), Duration.ofSeconds(30));
+        return ScriptResult.of(command(owner, sha256, content), Await.DEADLINE);
     }
 
     private Command command(String owner, String sha256, String content) {

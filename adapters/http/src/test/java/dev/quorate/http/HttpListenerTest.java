@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class HttpListenerTest {
-
+    private static final int BETWEEN_BYTES_MILLIS = 100;
     private static final Routes ROUTES = Routes.NONE
             .get(
                     "/things/*",
@@ -30,7 +31,8 @@ final class HttpListenerTest {
                             .map(body -> Reply.text(200, new String(body, UTF_8)))
                             .orElse(Reply.text(413, "no")));
 
-    private HttpListener listener = open(0, HttpListener.Limits.STANDARD);
+    private HttpListener listener =
+            open(0, new HttpListener.Limits(HttpListener.Limits.STANDARD.connections(), Await.DEADLINE));
 
     @AfterEach
     void close() {
@@ -88,13 +90,9 @@ final class HttpListenerTest {
         listener.close();
         listener = open(0, new HttpListener.Limits(1, Duration.ofSeconds(3)));
         try (var slow = connect()) {
-            slow.setSoTimeout(100);
+            slow.setSoTimeout(BETWEEN_BYTES_MILLIS);
             slow.getOutputStream().write("GET /things/a HTTP/1.1\r\nX-Slow: ".getBytes(UTF_8));
-            var rounds = 0;
-            while (rounds < 300 && takesOneMoreByte(slow)) {
-                rounds++;
-            }
-            assertThat(rounds).isLessThan(300);
+            Await.until("the end of the connection", () -> !takesOneMoreByte(slow));
         }
         assertThat(get("/things/a", "localhost")).startsWith("HTTP/1.1 200");
     }
@@ -139,7 +137,7 @@ final class HttpListenerTest {
 
     private Socket connect() throws IOException {
         var socket = new Socket(InetAddress.getLoopbackAddress(), listener.port());
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout((int) Await.DEADLINE.toMillis());
         return socket;
     }
 }

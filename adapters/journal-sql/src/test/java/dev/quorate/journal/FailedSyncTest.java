@@ -7,8 +7,8 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -34,24 +34,17 @@ final class FailedSyncTest {
             });
             assertThatThrownBy(() -> journal.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada"), _ -> {
                         second.start();
-                        awaitWaiting(second);
+                        Await.until(
+                                "the second write waits for the only connection",
+                                () -> second.getState() == Thread.State.TIMED_WAITING);
                         throw new JournalException(
                                 "the disk reports an error",
                                 new SQLiteException("disk I/O error", SQLiteErrorCode.SQLITE_IOERR_FSYNC));
                     }))
                     .isInstanceOf(JournalException.class);
-            assertThat(second.join(Duration.ofMinutes(1))).isTrue();
+            assertThat(second.join(Await.DEADLINE)).isTrue();
             assertThat(refusal.get()).endsWith("nothing is written until the bot is restarted");
             assertThat(journal.entries(RUN)).hasSize(1);
-        }
-    }
-
-    /// Waits until the thread blocks on the only connection, which the first write holds.
-    private static void awaitWaiting(Thread thread) {
-        var deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
-            assertThat(System.nanoTime()).isLessThan(deadline);
-            Thread.onSpinWait();
         }
     }
 }

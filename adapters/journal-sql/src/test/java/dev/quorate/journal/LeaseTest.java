@@ -8,13 +8,13 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -144,14 +144,14 @@ final class LeaseTest {
             try {
                 old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada"), _ -> {
                     inside.countDown();
-                    wait(wakes);
+                    Await.latch("the leader may go on", wakes);
                     return List.of();
                 });
             } catch (JournalException e) {
                 refusal.set(e);
             }
         });
-        wait(inside);
+        Await.latch("the leader is in its write", inside);
         bobsTime.advance(TAKEOVER.plusMillis(1));
         var young = led(bob);
         wakes.countDown();
@@ -161,24 +161,16 @@ final class LeaseTest {
         assertThat(young.entries(RUN)).hasSize(1);
     }
 
-    private static void wait(CountDownLatch sign) {
-        try {
-            assertThat(sign.await(1, TimeUnit.MINUTES)).isTrue();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
-    }
-
     /// While the row is locked, each attempt waits up to five seconds.
     private static PostgresqlJournal led(Standby standby) {
-        for (int look = 0; look < 6; look++) {
+        return Await.value("a new leader while the old one stands still in a write", () -> {
             try {
-                return standby.lead().orElseThrow();
+                return Optional.of(standby.lead().orElseThrow());
             } catch (JournalException e) {
                 assertThat(e).hasMessageContaining("was busy");
+                return Optional.empty();
             }
-        }
-        throw new AssertionError("nobody leads while a bot stands still in the middle of a write");
+        });
     }
 
     /// The server that took over never received the first lease, so it issues the same epoch again.

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests a chat's backlog of one hour, 180,000 entries, in a file on disk. They are written, read, sent and cleared in
 /// order as in the bot, by the sender that all chats use, in virtual time. Takes a minute or more.
 @Tag("long")
+@Tag("chats")
 final class OutageOnDiskTest {
     @TempDir
     Path directory;

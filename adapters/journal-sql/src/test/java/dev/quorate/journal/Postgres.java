@@ -1,10 +1,10 @@
 package dev.quorate.journal;
 
+import dev.quorate.core.testing.Await;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -31,7 +31,7 @@ final class Postgres implements AutoCloseable {
                     .setServerConfig("listen_addresses", "127.0.0.1")
                     .setServerConfig("fsync", "on")
                     .setServerConfig("full_page_writes", "on")
-                    .setPGStartupWait(Duration.ofMinutes(1))
+                    .setPGStartupWait(Await.DEADLINE)
                     .start());
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL did not start; as root it needs unshare of util-linux", e);

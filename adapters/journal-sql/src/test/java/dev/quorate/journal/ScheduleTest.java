@@ -2,6 +2,7 @@ package dev.quorate.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// actions. No step takes effect twice. A seed determines each schedule. `-Dschedules=10000` runs that many.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("simulations")
 final class ScheduleTest {
-    private static final int SCHEDULES = Integer.getInteger("schedules", 100);
+    private static final int SCHEDULES = Sample.size("schedules", 10, 100);
 
     @Test
     void however_two_bots_are_held_up_each_step_has_its_effect_once(Postgres postgres) {

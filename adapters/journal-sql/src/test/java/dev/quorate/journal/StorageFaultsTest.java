@@ -44,6 +44,7 @@ final class StorageFaultsTest {
     /// Tries 24,000 faults; takes minutes.
     @Test
     @Tag("long")
+    @Tag("store")
     void no_fault_of_very_many_goes_undetected() throws IOException {
         var table = new StringBuilder("| fault | whole | beginning | refused | misfit | cut | undetected |\n|---");
         table.append("|---".repeat(StoreAudit.End.values().length)).append("|\n");

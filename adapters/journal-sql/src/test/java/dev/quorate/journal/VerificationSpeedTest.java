@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Measures `quorate record verify` and each start of a bot: opening a large record and checking its hashes.
 @Tag("long")
+@Tag("benchmarks")
 final class VerificationSpeedTest {
     private static final int RUNS = 1_000;
     private static final int EVENTS = Integer.getInteger("verification.events", 1_000_000);

@@ -12,7 +12,7 @@ public record PromptHandler<M>(MessageHandler handler, ChatClient<M> client, Ren
         implements MessageHandler {
     public static final String NOT_KEPT = "I could not keep this: my store failed. Ask `status`, then say it again.";
     private static final Logger LOG = LoggerFactory.getLogger(PromptHandler.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     @Override
     public void handle(Incoming incoming) {

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,9 +21,10 @@ import org.junit.jupiter.api.Test;
 /// add; and it refuses nothing that the document calls safe. What is predicted of etcd is what its own rules
 /// say. Another seed: `-Dquorate.seed=N`.
 @Tag("slow")
+@Tag("simulations")
 class GuardPropertyTest {
     private static final long SEED = Long.getLong("quorate.seed", 20_261_122L);
-    private static final int STATES = Integer.getInteger("guard.states", 200_000);
+    private static final int STATES = Sample.size("guard.states", 50_000, 1_000_000);
     private static final Url OURS = Scene.peer(World.OURS);
     private static final Evidence EVIDENCE = new Evidence(Scene.AT, "here", Duration.ZERO);
     private static final List<Alarm.Kind> ALARMS = List.of(Alarm.Kind.values());

@@ -13,6 +13,7 @@ import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,8 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the looks before a bot resumes its runs. Nothing is posted about an open run until these looks end.
 final class WarmUpTest {
-    private static final int SECONDS = 10;
-
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
 
     /// Checked in sequence, four silent clusters would exceed the minute within which the bot promises its first
@@ -84,7 +83,7 @@ final class WarmUpTest {
     /// Answers only once all other clusters are being queried too.
     private static EndpointView after(CyclicBarrier together, EndpointView view) {
         try {
-            together.await(SECONDS, TimeUnit.SECONDS);
+            together.await(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
             return view;
         } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
             throw new IllegalStateException("nobody else was being asked", e);

@@ -9,6 +9,7 @@ import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,26 +34,31 @@ final class PacingTest {
         threads.shutdownNow();
     }
 
+    private String hangUntilTheEnd() throws InterruptedException {
+        begun.release();
+        new CountDownLatch(1).await();
+        throw new AssertionError("only an interrupt ends this look");
+    }
+
     private void hang(Pacing.Look kind, int looks) {
         for (var n = 0; n < looks; n++) {
-            var _ = threads.submit(() -> pacing.looking(kind, () -> {
-                begun.release();
-                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
-            }));
+            var _ = threads.submit(() -> pacing.looking(kind, this::hangUntilTheEnd));
         }
     }
 
     @Test
     void looks_that_hang_let_the_next_ones_begin_but_not_all_at_once() throws InterruptedException {
         hang(Pacing.Look.FIRST, 500);
-        assertThat(begun.tryAcquire(4, 30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.tryAcquire(4, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
         assertThat(begun.availablePermits()).isLessThan(100);
     }
 
     @Test
     void a_crowd_of_first_looks_holds_up_samples_and_no_other_look() throws InterruptedException {
         hang(Pacing.Look.FIRST, 500);
-        assertThat(begun.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
 
         assertThat(pacing.looking(Pacing.Look.CONNECTED, () -> "seen")).isEqualTo("seen");
         assertThat(pacing.looking(Pacing.Look.AFTER_SILENCE, () -> "seen")).isEqualTo("seen");
@@ -62,12 +68,10 @@ final class PacingTest {
     @Test
     void a_lost_quorum_is_explained_while_other_clusters_hosts_hold_all_examinations() throws InterruptedException {
         for (var n = 0; n < 3; n++) {
-            var _ = threads.submit(() -> pacing.examining(() -> {
-                begun.release();
-                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
-            }));
+            var _ = threads.submit(() -> pacing.examining(this::hangUntilTheEnd));
         }
-        assertThat(begun.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
         var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
         var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var notebook = new Notebook(new MemoryJournal().store().outbox());

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class Serving {
     private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
 
-    private static final Duration LAST = Duration.ofSeconds(16);
+    static final Duration LAST = Duration.ofSeconds(16);
 
     private final Path file;
     private final Clock clock;

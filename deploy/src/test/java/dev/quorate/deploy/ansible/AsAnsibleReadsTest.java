@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.Sample;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,12 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `-Dinventory.seeds=300` tries more.
 @Tag("slow")
 @Tag("programs")
+@Tag("simulations")
 final class AsAnsibleReadsTest {
     @TempDir
     private Path folder;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("inventory.seeds", 9));
+        return IntStream.range(0, Sample.size("inventory.seeds", 3, 9));
     }
 
     @ParameterizedTest
@@ -88,7 +90,7 @@ final class AsAnsibleReadsTest {
                         "ANSIBLE_INVENTORY_IGNORE_REGEX", "\\.ini$"));
         var process = command.start();
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(Await.DEADLINE)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
             return listed;
         } finally {

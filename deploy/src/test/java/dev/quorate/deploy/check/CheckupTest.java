@@ -20,6 +20,7 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -58,7 +59,7 @@ final class CheckupTest {
     }
 
     private List<String> lines() throws InterruptedException {
-        return lines(ports, Duration.ofSeconds(30));
+        return lines(ports, Await.DEADLINE);
     }
 
     private List<String> lines(ScriptedPorts scripted, Duration deadline) throws InterruptedException {
@@ -92,7 +93,7 @@ final class CheckupTest {
     /// The six looks wait for each other. If the checkup made them one by one, each would hit its deadline.
     @Test
     void everything_is_looked_at_at_once() throws InterruptedException {
-        assertThat(lines(new ScriptedPorts(6), Duration.ofSeconds(30)))
+        assertThat(lines(new ScriptedPorts(6), Await.DEADLINE))
                 .filteredOn(line -> line.contains("prod-eu"))
                 .hasSize(7)
                 .allMatch(line -> line.startsWith("ok "));
@@ -168,7 +169,7 @@ final class CheckupTest {
                 List.of("console:ops"),
                 Optional.of(new ClusterId(0xfeed)));
         var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
-        assertThat(new Checkup(configuration(), List.of(connected), Duration.ofSeconds(30), new WallClock())
+        assertThat(new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
                         .findings().stream().map(CheckLine::line))
                 .contains("fail  cluster prod-eu: it answers as cdf8, and the configuration pins feed  - correct the"
                         + " endpoints, or cluster-id if the cluster was rebuilt");
@@ -386,7 +387,7 @@ final class CheckupTest {
 
     private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {
         var connected = new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
-        return new Checkup(configuration(), List.of(connected), Duration.ofSeconds(30), new WallClock()).findings();
+        return new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock()).findings();
     }
 
     @Test

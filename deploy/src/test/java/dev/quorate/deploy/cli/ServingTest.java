@@ -7,6 +7,7 @@ import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.journal.SqliteJournal;
@@ -20,12 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,18 +88,19 @@ final class ServingTest {
         return lines;
     }
 
+    /// A bot that reaches one of its time limits for stopping ends with another line.
     @Test
-    void it_says_when_it_is_ready_and_a_signal_ends_it_with_0_within_20_seconds()
+    void it_says_when_it_is_ready_and_a_signal_ends_it_with_0_and_cuts_nothing_off()
             throws IOException, InterruptedException {
         try (var reader = bot.inputReader()) {
             assertThat(linesUntil(reader, "ready,").getLast())
                     .contains(" INFO  Serving - quorate ")
                     .endsWith(" ready, 1 cluster, console at " + temporary.resolve("chat.sock"));
             assertThat(bot.toHandle().destroy()).isTrue();
-            assertThat(bot.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(bot.exitValue()).isZero();
+            assertThat(Await.exitCode("the end of the bot", bot)).isZero();
             assertThat(linesUntil(reader, "Serving - stopped").getLast()).endsWith("LeadershipLoop - stopped");
         }
+        assertThat(Serving.LAST).as("the last of those limits").isLessThan(Duration.ofSeconds(20));
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }
 
@@ -177,6 +179,7 @@ final class ServingTest {
 
     @Test
     void nothing_is_run_on_a_record_that_was_changed() throws IOException, InterruptedException, SQLException {
+        bot.destroyForcibly();
         var folder = Files.createDirectory(temporary.resolve("changed"));
         var config = ConfigurationFolder.in(folder).write(ConfigurationFolder.CONSOLE_ONLY);
         var file = folder.resolve("quorate.db");
@@ -195,8 +198,7 @@ final class ServingTest {
             assertThat(linesUntil(reader, "no such line").getLast())
                     .contains("the record does not match its hashes, so the bot will not start: event 2 of")
                     .contains("was changed after it was written");
-            assertThat(refused.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(refused.exitValue()).isEqualTo(1);
+            assertThat(Await.exitCode("the end of the bot", refused)).isEqualTo(1);
         } finally {
             refused.destroyForcibly();
         }
@@ -205,6 +207,7 @@ final class ServingTest {
     /// A missing library or a lack of memory throws a Java Error, and systemd relies on the exit code.
     @Test
     void a_start_that_ends_with_an_error_of_java_does_not_exit_with_0() throws IOException, InterruptedException {
+        bot.destroyForcibly();
         var folder = ConfigurationFolder.in(Files.createDirectory(temporary.resolve("incomplete")));
         var config = folder.write(ConfigurationFolder.CONSOLE_ONLY);
         var incomplete = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -213,8 +216,7 @@ final class ServingTest {
         var failed = serve(config, incomplete);
         try (var reader = failed.inputReader()) {
             assertThat(linesUntil(reader, "no such line").getLast()).contains("NoClassDefFoundError");
-            assertThat(failed.waitFor(20, TimeUnit.SECONDS)).isTrue();
-            assertThat(failed.exitValue()).isEqualTo(1);
+            assertThat(Await.exitCode("the end of the bot", failed)).isEqualTo(1);
         } finally {
             failed.destroyForcibly();
         }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.page.Visitor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +10,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -44,10 +43,8 @@ final class TutorialTest {
         var printed = new ByteArrayOutputStream();
         var bot = Thread.ofVirtual().start(() -> run(printed, "rehearse", "--socket=" + socket()));
         try {
-            Waiting.until(
-                    "the link",
-                    Duration.ofSeconds(60),
-                    () -> printed.toString(StandardCharsets.UTF_8).contains("ticket="));
+            Await.until(
+                    "the link", () -> printed.toString(StandardCharsets.UTF_8).contains("ticket="));
             OPENING.matcher(Files.readString(Path.of("..", page)))
                     .results()
                     .forEach(shown -> assertThat(
@@ -72,7 +69,7 @@ final class TutorialTest {
             assertThat(browser.get("/clusters/rehearsal").body()).contains("Signed in as alice", "10.0.1.2");
         } finally {
             bot.interrupt();
-            assertThat(bot.join(Duration.ofSeconds(30))).isTrue();
+            assertThat(bot.join(Await.DEADLINE)).isTrue();
         }
     }
 
@@ -115,8 +112,13 @@ final class TutorialTest {
 
     /// Whoever asks for a plan does not wait for its vote.
     private String say(String person, String words) {
-        var arguments =
-                new ArrayList<>(List.of("chat", "--socket=" + socket(), "--as=" + person, "--timeout=60", "-c", words));
+        var arguments = new ArrayList<>(List.of(
+                "chat",
+                "--socket=" + socket(),
+                "--as=" + person,
+                "--timeout=" + Await.DEADLINE.toSeconds(),
+                "-c",
+                words));
         if (words.contains(" because ")) {
             arguments.add("--no-wait");
         }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.network.Authorities;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
@@ -39,7 +39,7 @@ final class BlockedWaysTest {
 
     private static String tried(String url, Map<String, String> environment, Optional<Path> caFile) throws IOException {
         try {
-            Network.of(environment, caFile).tryOut(URI.create(url), Duration.ofSeconds(20));
+            Network.of(environment, caFile).tryOut(URI.create(url), Await.DEADLINE);
             return OPEN;
         } catch (Blocked e) {
             return e.getMessage() + " - " + e.instead();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.mattermost.FakeMattermost;
@@ -13,11 +13,9 @@ import dev.quorate.deploy.serve.SimulatedBot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// All three chats have a private authority's certificate, and the bot has a real proxy that demands a login.
 @Tag("slow")
 final class ProxiedChatsTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String SLACK_ROOM = "C024BE91L";
     private static final String SLACK_ALICE = "U024BE7LH";
     private static final String DISCORD_ROOM = "1100000000000000001";
@@ -62,7 +59,6 @@ final class ProxiedChatsTest {
         slack.behind(
                 url -> front.before(url.startsWith("ws") ? url : slack.apiUrl().replace("/api/", "")));
         slack.channel(SLACK_ROOM, SLACK_ALICE);
-        slack.acknowledgeWithin(SOON);
         discord.channel(DISCORD_ROOM);
     }
 
@@ -74,18 +70,16 @@ final class ProxiedChatsTest {
         var inDiscord = discord.person(DISCORD_ALICE);
         var bot = start(SimulatedBot.class, folder.file().toString());
         try {
-            Waiting.until(
+            Await.until(
                     "three sockets",
-                    SOON,
                     () -> slack.openSockets() == 1 && discord.connections() == 1 && mattermost.isConnected());
             var ask = "preview replace member 10.0.1.2";
             slack.person(SLACK_ALICE).mentions(SLACK_ROOM, ask);
-            Waiting.until(
-                    "a file in Slack", SOON, () -> slack.transcript(SLACK_ROOM).contains("[file plan-"));
+            Await.until("a file in Slack", () -> slack.transcript(SLACK_ROOM).contains("[file plan-"));
             mattermost.says("alice", "ops", "", "@quorate " + ask);
-            Waiting.until("a file in Mattermost", SOON, () -> !mattermost.files.isEmpty());
+            Await.until("a file in Mattermost", () -> !mattermost.files.isEmpty());
             var _ = inDiscord.mentions(DISCORD_ROOM, ask);
-            Waiting.until("a file in Discord", SOON, this::discordHasAFile);
+            Await.until("a file in Discord", this::discordHasAFile);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\n" + Files.readString(log), e);
         } finally {
@@ -112,7 +106,7 @@ final class ProxiedChatsTest {
 
         var check = start(Main.class, "check", "--config", folder.file().toString());
         try {
-            assertThat(check.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(check.waitFor(Await.DEADLINE)).isTrue();
         } finally {
             check.destroyForcibly();
         }

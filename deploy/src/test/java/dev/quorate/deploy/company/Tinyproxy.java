@@ -1,6 +1,6 @@
 package dev.quorate.deploy.company;
 
-import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,14 +23,14 @@ final class Tinyproxy implements AutoCloseable {
         }
         var settings = Files.writeString(
                 folder.resolve("tinyproxy-" + port),
-                "Listen 127.0.0.1\nPort %d\nBind %s\nTimeout 120\nBasicAuth bot %s\n%s\n"
-                        .formatted(port, SOURCE, PASSWORD, more));
+                "Listen 127.0.0.1\nPort %d\nBind %s\nTimeout %d\nBasicAuth bot %s\n%s\n"
+                        .formatted(port, SOURCE, Await.DEADLINE.toSeconds(), PASSWORD, more));
         process = new ProcessBuilder(
                         System.getenv().getOrDefault("QUORATE_TINYPROXY", "tinyproxy"), "-d", "-c", settings.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        Waiting.until("tinyproxy", this::listens);
+        Await.until("tinyproxy", this::listens);
     }
 
     private boolean listens() {

@@ -2,9 +2,11 @@ package dev.quorate.deploy.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -17,12 +19,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// `kill -9` at every moment of every operation: no changing act is done twice, no event is lost, and every
-/// run ends done or asks a person. A sample of them is `mvn -Pcrash verify`; every point of the record is
-/// `mvn -Plong -pl deploy -am verify -Dtest='CrashMatrixTest#*_at_any_point_*' -Dtest.mustExist=false`, every moment,
-/// for an hour, `'CrashMatrixTest#*_at_any_moment_*'`, and some incidents of it
-/// `-Dcrash.incidents=ADD_MEMBER,MOVE_LEADER`.
+/// run ends done or asks a person.
+///
+/// Playing every moment takes more than an hour. With `-Dcrash.seconds`, each operation plays moments in a random order
+/// for that long. `-Dcrash.incidents=ADD_MEMBER,MOVE_LEADER` chooses operations.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+@Tag("crashes")
 final class CrashMatrixTest {
+    private static final Duration UNLIMITED = Duration.ofDays(1);
+    private static final Duration TIME = Duration.ofSeconds(Long.getLong("crash.seconds", UNLIMITED.toSeconds()));
+
     private Matrix matrix;
 
     @BeforeAll
@@ -33,16 +40,15 @@ final class CrashMatrixTest {
     static Stream<Operation> incidents() {
         var chosen = System.getProperty("crash.incidents", "");
         return chosen.isEmpty()
-                ? Stream.of(Operation.values())
+                ? Sample.of(1, Stream.of(Operation.values())).stream()
                 : Stream.of(chosen.split(",", -1)).map(Operation::valueOf);
     }
 
-    @Tag("crash")
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_or_parked_at_some_moment_is_followed_by_one_that_ends_the_run(
             Operation incident, @TempDir Path folder) throws Exception {
-        areWell(incident, folder, FaultPlans::sample);
+        areWell(incident, folder, FaultPlans::sample, UNLIMITED);
     }
 
     @Tag("long")
@@ -50,7 +56,7 @@ final class CrashMatrixTest {
     @MethodSource("incidents")
     void a_bot_that_is_killed_or_parked_at_any_moment_is_followed_by_one_that_ends_the_run(
             Operation incident, @TempDir Path folder) throws Exception {
-        areWell(incident, folder, FaultPlans::all);
+        areWell(incident, folder, FaultPlans::all, TIME);
     }
 
     @Tag("long")
@@ -58,12 +64,12 @@ final class CrashMatrixTest {
     @MethodSource("incidents")
     void a_bot_that_is_killed_at_any_point_of_its_record_is_followed_by_one_that_ends_the_run(
             Operation incident, @TempDir Path folder) throws Exception {
-        areWell(incident, folder, FaultPlans::points);
+        areWell(incident, folder, FaultPlans::points, TIME);
     }
 
-    private void areWell(Operation incident, Path folder, Function<FaultPlans, List<FaultPlan>> chosen)
+    private void areWell(Operation incident, Path folder, Function<FaultPlans, List<FaultPlan>> chosen, Duration time)
             throws Exception {
-        var report = matrix.of(incident, folder, chosen);
+        var report = matrix.of(incident, folder, chosen, time);
         System.out.print(StoryReport.HEAD + report.summary());
         assertThat(report.undisturbed().wrongs()).isEmpty();
         assertThat(report.undisturbed().end()).isEqualTo("done");

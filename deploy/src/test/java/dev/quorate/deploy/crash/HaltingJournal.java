@@ -6,11 +6,9 @@ import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// A journal that halts before and after each event that it writes.
 final class HaltingJournal implements Journal {
@@ -37,18 +35,6 @@ final class HaltingJournal implements Journal {
 
     private synchronized void happened(Entry entry) {
         newest = Optional.of(newest.map(progress -> progress.with(entry)).orElseGet(() -> Progress.of(List.of(entry))));
-        notifyAll();
-    }
-
-    /// Waits in real time until the run matches `fits` or the time is up. Returns the run's progress.
-    synchronized Optional<Progress> await(Predicate<Progress> fits, Duration atMost) throws InterruptedException {
-        var deadline = System.nanoTime() + atMost.toNanos();
-        var left = atMost.toMillis();
-        while (newest.filter(fits).isEmpty() && left > 0) {
-            wait(left);
-            left = (deadline - System.nanoTime()) / 1_000_000;
-        }
-        return newest;
     }
 
     /// Returns the progress of the run that this bot found or began.

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,19 +26,24 @@ final class Matrix implements AutoCloseable {
         launch = JvmLaunch.shared(folder);
     }
 
-    /// Runs the undisturbed story first, then the disturbed ones.
-    StoryReport of(Operation incident, Path folder, Function<FaultPlans, List<FaultPlan>> chosen)
+    /// Runs the undisturbed story first, then the disturbed ones in a random order. None begins after `time`.
+    StoryReport of(Operation incident, Path folder, Function<FaultPlans, List<FaultPlan>> chosen, Duration time)
             throws IOException, InterruptedException, ExecutionException {
         var began = System.nanoTime();
         var undisturbed = Story.of(launch, at(folder, "undisturbed", incident), FaultPlan.undisturbed());
-        var told = new ArrayList<Future<Story>>();
-        for (var faultPlan : chosen.apply(new FaultPlans(undisturbed.lastHalts(), incident))) {
+        var faultPlans = new ArrayList<>(chosen.apply(new FaultPlans(undisturbed.lastHalts(), incident)));
+        Collections.shuffle(faultPlans);
+        var since = System.nanoTime();
+        var told = new ArrayList<Future<Optional<Story>>>();
+        for (var faultPlan : faultPlans) {
             var own = at(folder, "story-" + told.size(), incident);
-            told.add(threads.submit(() -> Story.of(launch, own, faultPlan)));
+            told.add(threads.submit(() -> System.nanoTime() - since < time.toNanos()
+                    ? Optional.of(Story.of(launch, own, faultPlan))
+                    : Optional.<Story>empty()));
         }
         var stories = new ArrayList<Story>();
         for (var story : told) {
-            stories.add(story.get());
+            story.get().ifPresent(stories::add);
         }
         var took = Duration.ofNanos(System.nanoTime() - began);
         chapters.add(new StoryReport(incident, undisturbed, stories, took));

@@ -21,6 +21,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.Runbooks;
 import java.nio.file.Path;
@@ -37,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A run has finished, and the record is put back to a moment at which it was under way.
 @Tag("slow")
 final class OlderRecordTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Place ROOM = new Place("console:ops", "t1");
     private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
 
@@ -76,7 +76,7 @@ final class OlderRecordTest {
     private List<Entry> finished(Operation operation, KeptCluster cluster) throws InterruptedException {
         try (var bot = new Restarted(List.of(), cluster, Continuity.UNKNOWN)) {
             bot.says("alice", operation.ask() + " because it is time");
-            bot.chat.await(Notice.CardShown.class::isInstance, SOON);
+            bot.chat.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
             bot.orders("approve " + bot.run().digest().brief() + " on prod-eu");
             assertThat(bot.run().state()).isEqualTo(RunState.DONE);
             return StateFolder.entries(bot.journal);
@@ -102,7 +102,7 @@ final class OlderRecordTest {
             engine.connect(List.of(chat));
             engine.recover(continuity);
             if (!record.isEmpty()) {
-                chat.await(notice -> isRest(notice) && run().state() != RunState.RUNNING, SOON);
+                chat.await(notice -> isRest(notice) && run().state() != RunState.RUNNING, Await.DEADLINE);
             }
         }
 
@@ -121,7 +121,7 @@ final class OlderRecordTest {
                                 && (refusals() > refusals
                                         || (run().sequence() > before.sequence() + 1
                                                 && run().state() != RunState.RUNNING)),
-                        SOON);
+                        Await.DEADLINE);
             }
         }
 

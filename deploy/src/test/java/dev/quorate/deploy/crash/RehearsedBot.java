@@ -15,7 +15,9 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.Runbooks;
@@ -25,14 +27,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// A process to be killed: a whole bot with the real record, on a rehearsal cluster that survives. On an
 /// empty record it asks for what its incident calls for; on any other it recovers. A plan that waits for votes
 /// gets as many as it takes.
 final class RehearsedBot {
-    private static final Duration SOON = Duration.ofSeconds(10);
-    /// Beside many other processes a run takes its time.
-    private static final Duration END = Duration.ofMinutes(2);
     private static final String WHY = " because it is time";
 
     private final Halts halts;
@@ -86,16 +86,17 @@ final class RehearsedBot {
         Runtime.getRuntime().exit(0);
     }
 
-    private void live() throws InterruptedException {
+    private void live() {
         engine.recover();
         engine.tick();
         if (journal.runs().isEmpty()) {
             says("alice", incident.ask() + WHY);
-            journal.await(_ -> true, END);
+            await("a plan", _ -> true);
         }
         vote();
-        var state = journal.await(run -> rests(run.state()), END).orElseThrow().state();
-        engine.park(SOON);
+        await("a run at rest", run -> rests(run.state()));
+        var state = journal.newest().orElseThrow().state();
+        engine.park(Await.DEADLINE);
         halts.say("told "
                 + chat.told().stream()
                         .map(told -> told.notice().text())
@@ -105,7 +106,7 @@ final class RehearsedBot {
     }
 
     /// Approves as each person who has not voted yet, one after the other.
-    private void vote() throws InterruptedException {
+    private void vote() {
         for (var who : List.of("bob", "carol")) {
             var found = journal.newest().orElseThrow();
             var needed = found.request().rule().approvals();
@@ -114,9 +115,13 @@ final class RehearsedBot {
                     && found.votes().stream().noneMatch(vote -> vote.person().equals(who))) {
                 var counted = found.votes().size();
                 says(who, "approve " + found.request().plan().digest().brief() + " on prod-eu" + WHY);
-                journal.await(run -> run.votes().size() > counted || rests(run.state()), END);
+                await("the vote of " + who, run -> run.votes().size() > counted || rests(run.state()));
             }
         }
+    }
+
+    private void await(String what, Predicate<Progress> fits) {
+        Await.until(what, () -> journal.newest().filter(fits).isPresent());
     }
 
     private static boolean rests(RunState state) {
@@ -129,9 +134,8 @@ final class RehearsedBot {
 
     /// Parks the engine on another thread, as SIGTERM does. Returns once the engine waits for its runs.
     private void park() {
-        var parking = Thread.ofPlatform().daemon().start(() -> engine.park(SOON));
-        while (parking.getState() != Thread.State.TIMED_WAITING && parking.isAlive()) {
-            Thread.onSpinWait();
-        }
+        var parking = Thread.ofPlatform().daemon().start(() -> engine.park(Await.DEADLINE));
+        Await.until(
+                "an engine that parks", () -> parking.getState() == Thread.State.TIMED_WAITING || !parking.isAlive());
     }
 }

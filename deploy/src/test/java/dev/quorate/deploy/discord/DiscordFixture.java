@@ -6,12 +6,12 @@ import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.ChatFixture;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Rooms;
@@ -59,22 +59,17 @@ final class DiscordFixture implements ChatFixture {
         discord.stage().foreignGuild("900000000000000999");
         discord.stage().channel(ABROAD, "900000000000000999");
         discord.stage().conversationOfOthers(OTHERS);
-        discord.stage().answerWithin(Scene.TIMEOUT);
         wire = new DiscordInput(discord);
         scene = new Scene(DiscordPeople.roster(), bound());
         chat = chat(discord, scene);
         scene.connect(chat);
         chat.start(this::handle);
-        Waiting.until(
+        Await.until(
                 "the gateway",
-                Scene.TIMEOUT,
                 () -> chat.reach()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
-        Waiting.until(
-                "the commands",
-                Scene.TIMEOUT,
-                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 
     static DiscordFixture opened() throws InterruptedException {
@@ -156,10 +151,7 @@ final class DiscordFixture implements ChatFixture {
         } else {
             discord.person(((DiscordPeople) asker).id()).mentions(channel, words);
         }
-        Waiting.until(
-                "the card of " + cluster,
-                Scene.TIMEOUT,
-                () -> shown(cluster, channel).isPresent());
+        Await.until("the card of " + cluster, () -> shown(cluster, channel).isPresent());
         return shown(cluster, channel).orElseThrow();
     }
 
@@ -193,9 +185,8 @@ final class DiscordFixture implements ChatFixture {
 
     @Override
     public void awaitButton(OpenPlan plan, Verb verb) {
-        Waiting.until(
+        Await.until(
                 "the button " + verb.word(),
-                Scene.TIMEOUT,
                 () -> discord.message(plan.channel(), plan.card())
                         .orElseThrow()
                         .toString()
@@ -213,10 +204,7 @@ final class DiscordFixture implements ChatFixture {
     public void settle() {
         wire.mentions(DiscordPeople.CAROL, OPS, "whoami");
         var written = wire.written();
-        Waiting.until(
-                "all that was written",
-                Scene.TIMEOUT,
-                () -> written.stream().allMatch(id -> heard.contains("msg/" + id)));
+        Await.until("all that was written", () -> written.stream().allMatch(id -> heard.contains("msg/" + id)));
         discord.awaitAnswers();
         scene.settle();
     }

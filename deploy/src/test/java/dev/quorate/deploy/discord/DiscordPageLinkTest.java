@@ -3,15 +3,13 @@ package dev.quorate.deploy.discord;
 import static dev.quorate.deploy.discord.DiscordFixture.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.deploy.forgery.Scene;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.page.LinkCounter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 final class DiscordPageLinkTest {
-
     @Test
     void the_link_is_whispered_or_sent_directly_or_not_at_all() throws InterruptedException {
         try (var stage = DiscordFixture.opened()) {
@@ -21,20 +19,13 @@ final class DiscordPageLinkTest {
             var bob = discord.person(stage.bob().id());
             discord.stage().closesDirectMessages(stage.carol().id());
 
-            Waiting.until(
-                    "the global command",
-                    Scene.TIMEOUT,
-                    () -> !discord.commands("").isEmpty());
+            Await.until("the global command", () -> !discord.commands("").isEmpty());
             alice.commands(OPS, "quorate page");
-            Waiting.until(
-                    "a whisper",
-                    Scene.TIMEOUT,
-                    () -> discord.whispers(OPS).toString().contains(LinkCounter.LINK));
+            Await.until("a whisper", () -> discord.whispers(OPS).toString().contains(LinkCounter.LINK));
             bob.mentions(OPS, "page");
-            Waiting.until("a hint", Scene.TIMEOUT, () -> discord.transcript(OPS).contains("in a direct message"));
+            Await.until("a hint", () -> discord.transcript(OPS).contains("in a direct message"));
             discord.person(stage.carol().id()).mentions(OPS, "page");
-            Waiting.until(
-                    "a refusal", Scene.TIMEOUT, () -> discord.transcript(OPS).contains("Allow direct messages"));
+            Await.until("a refusal", () -> discord.transcript(OPS).contains("Allow direct messages"));
             var plan = stage.asked(stage.alice(), "alpha", OPS);
 
             assertThat(discord.whispers(OPS))

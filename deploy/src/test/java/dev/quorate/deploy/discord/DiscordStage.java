@@ -7,7 +7,6 @@ import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
@@ -27,10 +26,10 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import dev.quorate.runbooks.Runbooks;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +44,6 @@ final class DiscordStage implements AutoCloseable {
     static final String ALICE = "1000000000000000001";
     static final String BOB = "1000000000000000002";
     static final String NOBODY = "1000000000000000009";
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final SettableClock clock = new SettableClock(Instant.now());
     private final Store store = new MemoryJournal().store();
@@ -79,16 +76,12 @@ final class DiscordStage implements AutoCloseable {
         engine.connect(List.of(chat));
         engine.recover();
         chat.start(decorator.apply(engine));
-        Waiting.until(
+        Await.until(
                 "the gateway",
-                TIMEOUT,
                 () -> chat.reach()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
-        Waiting.until(
-                "the commands",
-                TIMEOUT,
-                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 
     static DiscordStage opened() throws InterruptedException {
@@ -121,7 +114,7 @@ final class DiscordStage implements AutoCloseable {
 
     /// Waits until the only plan's card is posted in the channel, and returns its message id.
     String card() {
-        Waiting.until("the card", TIMEOUT, () -> posted().isPresent());
+        Await.until("the card", () -> posted().isPresent());
         return posted().orElseThrow();
     }
 
@@ -150,11 +143,9 @@ final class DiscordStage implements AutoCloseable {
 
     /// Waits until the run is in this state and all its notices are delivered.
     void awaitTold(RunState state) {
-        Waiting.until("the state " + state, TIMEOUT, () -> progress().state() == state);
-        Waiting.until(
-                "everything told",
-                TIMEOUT,
-                () -> store.outbox().waiting("discord", 0, 1).isEmpty());
+        Await.until("the state " + state, () -> progress().state() == state);
+        Await.until(
+                "everything told", () -> store.outbox().waiting("discord", 0, 1).isEmpty());
     }
 
     /// Approves by the given act, and lets the run take its time.

@@ -8,12 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +52,7 @@ final class DiscordStoryTest {
         var card = stage.discord().message(OPS, stage.card()).orElseThrow();
         assertThat(card.findValues("custom_id")).isEmpty();
         assertThat(FakeDiscord.readsWithoutEmbeds(card)).startsWith("**Done: replace member 10.0.1.2");
-        Waiting.until("the summary", () -> discord.transcript(stage.card()).contains("Result:"));
+        Await.until("the summary", () -> discord.transcript(stage.card()).contains("Result:"));
         var thread = discord.messages(stage.card()).stream()
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();
@@ -75,9 +74,8 @@ final class DiscordStoryTest {
         strange.awaitAnswer();
         stage.person(NOBODY).submits(strange, Map.of()).awaitAnswer();
 
-        Waiting.until(
+        Await.until(
                 "two refused votes",
-                Duration.ofSeconds(30),
                 () -> stage.events().stream()
                                 .filter(event -> event instanceof RunEvent.VoteRefused)
                                 .count()
@@ -106,9 +104,8 @@ final class DiscordStoryTest {
         stage.person(BOB).commands(OPS, "quorate status").awaitAnswer();
 
         var expires = "expires <t:" + stage.progress().request().expires().getEpochSecond() + ":T>";
-        Waiting.until(
-                "the status", () -> stage.discord().messages(OPS).toString().contains(expires));
-        Waiting.until("the link", () -> stage.discord().messages(OPS).toString().contains("Go to plan"));
+        Await.until("the status", () -> stage.discord().messages(OPS).toString().contains(expires));
+        Await.until("the link", () -> stage.discord().messages(OPS).toString().contains("Go to plan"));
         assertThat(stage.discord().messages(OPS).stream().flatMap(message -> message.findValuesAsText("url").stream()))
                 .singleElement()
                 .asString()
@@ -120,7 +117,7 @@ final class DiscordStoryTest {
     void all_of_help_fits_into_a_private_answer() {
         stage.person(BOB).commands(OPS, "quorate help").awaitAnswer();
 
-        Waiting.until("the help", () -> stage.discord().whispers(OPS).toString().contains("restore cluster"));
+        Await.until("the help", () -> stage.discord().whispers(OPS).toString().contains("restore cluster"));
         assertThat(stage.discord().whispers(OPS).toString()).doesNotContain("answer.txt");
     }
 
@@ -169,7 +166,7 @@ final class DiscordStoryTest {
         })) {
             other.person(BOB).commands(OPS, "quorate health").awaitAnswer();
 
-            Waiting.until(
+            Await.until(
                     "the word", () -> other.discord().whispers(OPS).toString().contains("I could not keep this"));
             assertThat(other.discord().messages(OPS)).isEmpty();
         }

@@ -3,12 +3,11 @@ package dev.quorate.deploy.discord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
-import dev.quorate.deploy.forgery.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -53,12 +52,12 @@ final class FaultsTest {
         discord.faults().loseAnswers(3);
         trial.scene().cluster("busy").release();
         trial.scene().awaits(plan, RunState.DONE);
-        Waiting.until("the second resume", Scene.TIMEOUT, () -> discord.resumes() == 2);
+        Await.until("the second resume", () -> discord.resumes() == 2);
         discord.cutSockets();
         discord.faults().loseAnswers(2);
 
         assertTold(plan);
-        Waiting.until("the third resume", Scene.TIMEOUT, () -> discord.resumes() == 3);
+        Await.until("the third resume", () -> discord.resumes() == 3);
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(trial.scene().events(plan))
                 .filteredOn(event -> event instanceof RunEvent.Voted || event instanceof RunEvent.Permitted)
@@ -80,9 +79,8 @@ final class FaultsTest {
     }
 
     private void assertTold(OpenPlan plan) {
-        Waiting.until(
+        Await.until(
                 "everything told",
-                Scene.TIMEOUT,
                 () -> trial.scene().store().outbox().waiting("discord", 0, 1).isEmpty());
         assertThat(changesOfQuorum(plan)).containsExactly("3", "10");
         assertThat(keys(plan)).isNotEmpty().doesNotHaveDuplicates();
@@ -117,6 +115,7 @@ final class FaultsTest {
 
     @Test
     @Tag("long")
+    @Tag("chats")
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
             throws InterruptedException {
         var plan = trial.asked(DiscordPeople.ALICE, "busy", DiscordFixture.OPS);
@@ -125,7 +124,7 @@ final class FaultsTest {
         discord.faults().only("POST channels/{channel}/messages");
         discord.faults().slowDown(1, 20);
         discord.person(DiscordPeople.BOB.id()).mentions(DiscordFixture.OPS, "approve " + plan.digest());
-        Waiting.until(
+        Await.until(
                 "the line of the start",
                 () -> discord.transcript(DiscordFixture.OPS).contains("approved by bob"));
         discord.faults().outage(true);

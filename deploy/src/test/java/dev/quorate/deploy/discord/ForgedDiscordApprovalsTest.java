@@ -2,15 +2,17 @@ package dev.quorate.deploy.discord;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.forgery.ForgedApprovals;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Approvals that must not count, as they come through Discord's own gateway.
 @Tag("slow")
+@Tag("simulations")
 final class ForgedDiscordApprovalsTest {
     /// Few in each build; docs/measurements.md has the command for all.
-    private static final int ATTEMPTS = Integer.getInteger("quorate.forged", 1_500);
+    private static final int ATTEMPTS = Sample.size("quorate.forged", 200, 3_000);
 
     @Test
     void none_of_thousands_counts_and_the_honest_one_after_them_does() throws Exception {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.testing.Await;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class ReleasedCommandsTest {
     void released_names_keep_their_options_and_get_no_new_required_one() throws InterruptedException {
         try (var stage = DiscordStage.opened()) {
             var discord = stage.discord();
-            Waiting.until("the global command", () -> !discord.commands("").isEmpty());
+            Await.until("the global command", () -> !discord.commands("").isEmpty());
             var registered = new LinkedHashMap<String, List<String>>();
             Stream.of(FakeDiscord.GUILD, "")
                     .flatMap(guild -> discord.commands(guild).stream())

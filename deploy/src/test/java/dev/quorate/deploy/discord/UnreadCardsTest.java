@@ -3,11 +3,10 @@ package dev.quorate.deploy.discord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
-import dev.quorate.deploy.forgery.Scene;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,13 +48,12 @@ final class UnreadCardsTest {
         var plan = trial.asked(DiscordPeople.ALICE, "alpha", DiscordFixture.OPS);
         discord.stage().deleteMessage(plan.channel(), plan.card());
         approves(plan);
-        Waiting.until("a refusal", Scene.TIMEOUT, () -> has(plan, RunEvent.VoteRefused.class));
+        Await.until("a refusal", () -> has(plan, RunEvent.VoteRefused.class));
         assertThat(trial.scene().events(plan).getLast().toString()).contains("it is gone");
         assertThat(trial.scene().acts()).isEmpty();
 
-        Waiting.until(
+        Await.until(
                 "a new card",
-                Scene.TIMEOUT,
                 () -> trial.scene()
                         .metadata("discord", "whole/" + plan.run())
                         .filter("card"::equals)

@@ -2,9 +2,9 @@ package dev.quorate.deploy.forgery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -55,8 +55,7 @@ public record ForgedApprovals(ChatFixture fixture, long seed) {
         var scene = fixture.scene();
         fixture.presses(fixture.carol(), plan, Verb.APPROVE);
 
-        Waiting.until(
-                "the end of the run", Scene.TIMEOUT, () -> scene.state(plan).over());
+        Await.until("the end of the run", () -> scene.state(plan).over());
         assertThat(scene.state(plan)).isEqualTo(RunState.DONE);
         assertThat(scene.events(plan))
                 .filteredOn(event -> event instanceof RunEvent.Voted || event instanceof RunEvent.Permitted)

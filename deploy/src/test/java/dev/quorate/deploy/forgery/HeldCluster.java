@@ -1,6 +1,5 @@
 package dev.quorate.deploy.forgery;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
@@ -10,6 +9,7 @@ import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 /// Both ports of a cluster whose actions can be blocked, so that a test can send commands to a run in the middle of a
 /// step.
 public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) implements ForwardingEtcd, ForwardingHosts {
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    /// A test may hold a run during all of its forged attempts.
+    private static final Duration LONGEST_HOLD = Duration.ofMinutes(5);
 
     public HeldCluster(SimulatedCluster cluster) {
         this(cluster, new AtomicInteger(Integer.MAX_VALUE));
@@ -33,8 +34,8 @@ public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) impl
     }
 
     private void await() {
-        Waiting.until(
-                "the release of the cluster", LONGEST, () -> cluster.acts().size() < heldFrom.get());
+        Await.untilAfter(
+                LONGEST_HOLD, "the release of the cluster", () -> cluster.acts().size() < heldFrom.get());
     }
 
     @Override
@@ -60,7 +61,7 @@ public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) impl
     public void replaceSlowly(Consumer<Duration> advance, Runnable awaitTold) {
         for (var acts : List.of(1, 3, 8)) {
             heldFrom.set(acts);
-            Waiting.until("act " + acts, LONGEST, () -> cluster.acts().size() >= acts);
+            Await.until("act " + acts, () -> cluster.acts().size() >= acts);
             awaitTold.run();
             advance.accept(Duration.ofSeconds(acts == 1 ? 6 : 7));
         }

@@ -1,6 +1,5 @@
 package dev.quorate.deploy.forgery;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
@@ -24,6 +23,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,6 @@ public final class Scene implements AutoCloseable {
     /// A forger makes a thousand attempts, and each must be refused for its own reason, not by the rate limit.
     private static final RateLimit UNTIRING = new RateLimit(1_000_000, Duration.ofSeconds(1));
 
-    public static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
 
     private final SettableClock clock =
@@ -109,7 +108,7 @@ public final class Scene implements AutoCloseable {
 
     /// Waits until the run is in this state, and returns the notices shown at the console.
     public List<Notice> atTheConsole(RunState state) throws InterruptedException {
-        console.await(told -> told instanceof Notice.CardShown(var card) && card.state() == state, TIMEOUT);
+        console.await(told -> told instanceof Notice.CardShown(var card) && card.state() == state, Await.DEADLINE);
         return console.told().stream()
                 .filter(told -> told.place().room().equals(CONSOLE))
                 .map(ScriptedChat.Told::notice)
@@ -118,7 +117,7 @@ public final class Scene implements AutoCloseable {
 
     /// Waits until a console message contains these words.
     public void awaitAtTheConsole(String words) throws InterruptedException {
-        console.await(told -> told.text().contains(words), TIMEOUT);
+        console.await(told -> told.text().contains(words), Await.DEADLINE);
     }
 
     public Optional<Progress> run(String cluster) {
@@ -141,15 +140,13 @@ public final class Scene implements AutoCloseable {
     }
 
     public void awaits(OpenPlan plan, RunState state) {
-        Waiting.until(plan.cluster() + " to be " + state.word(), TIMEOUT, () -> state(plan) == state);
+        Await.until(plan.cluster() + " to be " + state.word(), () -> state(plan) == state);
     }
 
     /// Waits until every stored incoming message has been processed.
     public void settle() {
-        Waiting.until(
-                "an effect of everything",
-                TIMEOUT,
-                () -> store.inbox().left(clock.now()).isEmpty());
+        Await.until(
+                "an effect of everything", () -> store.inbox().left(clock.now()).isEmpty());
     }
 
     public List<RunEvent> events(OpenPlan plan) {

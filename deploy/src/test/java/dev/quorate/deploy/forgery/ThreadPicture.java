@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Store;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +179,7 @@ public final class ThreadPicture {
 
     /// Returns when no line of a run waits for the chat.
     public static void awaitLines(Store store, String chat) {
-        Waiting.until(
+        Await.until(
                 "the lines",
                 () -> store.outbox().waiting(chat, 0, 1_000).stream()
                         .map(entry -> entry.outgoing().notice())

@@ -4,7 +4,6 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Policy;
@@ -18,6 +17,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.testing.Await;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.Runbooks;
 import java.nio.file.Path;
@@ -32,8 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// A whole bot in real time: record on disk, both chats, a cluster in memory for each incident. The acts of all runs
 /// wait until they are let go together.
 final class BotWithBothChats implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
     private final Clock clock = new WallClock();
     private final CountDownLatch gate = new CountDownLatch(1);
     private final FakeSlack slack;
@@ -109,18 +107,14 @@ final class BotWithBothChats implements AutoCloseable {
         engine.recover();
         slackChat.start(engine, Menus.of(engine));
         discordChat.start(engine);
-        Waiting.until("a socket", TIMEOUT, () -> slack.openSockets() > 0);
-        Waiting.until(
+        Await.until("a socket", () -> slack.openSockets() > 0);
+        Await.until(
                 "the gateway",
-                TIMEOUT,
                 () -> discordChat
                         .reach()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
-        Waiting.until(
-                "the commands",
-                TIMEOUT,
-                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 
     /// Makes all clusters lose a member at the same moment.

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A hundred clusters lose a member in one moment. Minutes long, for the chats take their messages slowly:
 /// `mvn -Plong -pl deploy -am verify -Dtest=ManyIncidentsTest -Dtest.mustExist=false`.
 @Tag("long")
+@Tag("benchmarks")
 final class ManyIncidentsTest {
     private static final int INCIDENTS = Integer.getInteger("quorate.incidents", 100);
 

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.incidents;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
 /// A process of its own, with the heap that it is given: so many incidents begin in one moment. Prints `figure`s,
 /// and a line `wrong` for everything that is not as it should be.
 final class Operations {
-    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+    /// A phase of the benchmark takes minutes even on a fast machine.
+    private static final Duration LONGEST_PHASE = Duration.ofMinutes(12);
+
     private static final Duration BETWEEN_VOTES = Duration.ofMillis(50);
     private static final int DRILLS = 2;
     private static final int TIMES = 5;
@@ -121,7 +123,7 @@ final class Operations {
 
     /// Polls only occasionally, because constant queries of the record would add load.
     private static void await(String sign, BooleanSupplier seen) {
-        Waiting.until(sign, TIMEOUT, () -> {
+        Await.untilAfter(LONGEST_PHASE, sign, () -> {
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
             return seen.getAsBoolean();
         });

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.incidents;
 
 import dev.quorate.chat.discord.api.MessageAt;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,6 @@ import java.util.function.Supplier;
 
 /// People who decide, many at once, and how long each waits for the acknowledgement, as the chat measures it.
 record Votes(BotWithBothChats bot) {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
     /// A user's action on a run; returns the latencies that the chat measured.
     interface Cast {
         List<Long> of(Incident incident, Progress run);
@@ -30,7 +28,7 @@ record Votes(BotWithBothChats bot) {
             var next = System.nanoTime();
             for (var run : runs.entrySet()) {
                 var at = next;
-                Waiting.until("the next vote", TIMEOUT, () -> System.nanoTime() >= at);
+                Await.until("the next vote", () -> System.nanoTime() >= at);
                 asked.add(threads.submit(() -> cast.of(run.getKey(), run.getValue())));
                 next += between.toNanos();
             }
@@ -86,7 +84,7 @@ record Votes(BotWithBothChats bot) {
     }
 
     private static long acknowledged(Supplier<Optional<Long>> after) {
-        Waiting.until("an acknowledgement", TIMEOUT, () -> after.get().isPresent());
+        Await.until("an acknowledgement", () -> after.get().isPresent());
         return after.get().orElseThrow();
     }
 }

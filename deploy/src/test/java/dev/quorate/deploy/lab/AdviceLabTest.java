@@ -2,9 +2,9 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -18,9 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Somebody does exactly what the bot prints, on hosts with a flaw.
 @Tag("lab")
-@Tag("patient")
+@Tag("advice")
 final class AdviceLabTest {
-    private static final Duration SOON = Duration.ofSeconds(90);
     private static final Pattern ADVICE = Pattern.compile(
             "(?m)(?:(?:On 10\\.0\\.1\\.(\\d): |, then |\\. Then |^)(?:first )?`([^`]+)`)|(?:Ask|Then ask)"
                     + " (?:`([^`]+)`|again)");
@@ -207,10 +206,8 @@ final class AdviceLabTest {
             } else if (line.group(2) != null) {
                 types(Integer.parseInt(host), line.group(2));
             } else {
-                Await.holds(
-                        "a quorum",
-                        SOON,
-                        () -> !bot.says("alice", "health").text().contains("without quorum"));
+                Await.until(
+                        "a quorum", () -> !bot.says("alice", "health").text().contains("without quorum"));
                 refused.append(follows(bot, Objects.requireNonNullElse(line.group(3), ask)));
             }
         }
@@ -246,8 +243,8 @@ final class AdviceLabTest {
         ProceduresLabTest.losesDisk(host);
     }
 
-    static void awaits(LabBot bot, String words) throws InterruptedException {
-        Await.holds(words, SOON, () -> bot.says("alice", "health").text().contains(words));
+    static void awaits(LabBot bot, String words) {
+        Await.until(words, () -> bot.says("alice", "health").text().contains(words));
     }
 
     static void isWhole(LabBot bot) throws InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.testing.Await;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import dev.quorate.host.SshSettings.Keys;
@@ -15,7 +16,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three members with TLS behind a bastion on host 4. The bot's packets to their SSH and client ports are dropped.
 @Tag("lab")
+@Tag("hosts")
 final class BastionLabTest {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final int UNANSWERED_MILLIS = 300;
 
     @TempDir
     private Path folder;
@@ -39,7 +40,7 @@ final class BastionLabTest {
         for (var port : List.of(22, 2379)) {
             assertThatThrownBy(() -> {
                         try (var socket = new Socket()) {
-                            socket.connect(new InetSocketAddress("10.0.1.1", port), 300);
+                            socket.connect(new InetSocketAddress("10.0.1.1", port), UNANSWERED_MILLIS);
                         }
                     })
                     .as("the direct way to port %s", port)
@@ -65,10 +66,8 @@ final class BastionLabTest {
             awaitHealth(bot);
 
             Lab.hurt(2, "wipe");
-            Await.holds(
-                    "the diagnosis",
-                    SOON,
-                    () -> bot.says("alice", "health").text().contains("replace member"));
+            Await.until(
+                    "the diagnosis", () -> bot.says("alice", "health").text().contains("replace member"));
             var ended = bot.says("bob", "approve " + bot.asked());
             assertThat(ended.code()).as("%s", ended).isZero();
             awaitHealth(bot);
@@ -77,8 +76,8 @@ final class BastionLabTest {
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
-    private static void awaitHealth(LabBot bot) throws InterruptedException {
-        Await.holds("a healthy cluster", SOON, () -> bot.says("alice", "health").code() == 0);
+    private static void awaitHealth(LabBot bot) {
+        Await.until("a healthy cluster", () -> bot.says("alice", "health").code() == 0);
     }
 
     private static void blamesTheBastion(LabBot bot) throws InterruptedException {
@@ -114,12 +113,12 @@ final class BastionLabTest {
         try (var person = Program.start(
                 Map.of("HOME", folder.toString(), "QUORATE_JAVA_OPTIONS", "-Dquorate.cold=true"),
                 List.of("bash", "-c", script, "bash", Lab.checkout().toString(), Lab.STATE.toString()))) {
-            var ended = person.end(SOON.multipliedBy(2));
+            var ended = person.end();
             assertThat(ended.code()).as("%s", ended).isZero();
         }
         try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
-            assertThat(check.end(SOON).text()).contains("`replace member` would work for 10.0.1.1, 10.0.1.2, 10.0.1.3");
+            assertThat(check.end().text()).contains("`replace member` would work for 10.0.1.1, 10.0.1.2, 10.0.1.3");
         }
         assertThat(Lab.file(1, "home/quorate-bot/.ssh/authorized_keys"))
                 .content()
@@ -144,7 +143,7 @@ final class BastionLabTest {
         var ofAgent = new Keys(Optional.empty(), Optional.empty(), Optional.of(socket));
         assertThat(refusal(ofAgent)).contains("does not answer");
         try (var _ = Program.start(Map.of(), List.of("ssh-agent", "-D", "-a", socket.toString()))) {
-            Await.holds("the agent's socket", SOON, () -> Files.exists(socket));
+            Await.until("the agent's socket", () -> Files.exists(socket));
             for (var type : List.of("ed25519", "rsa")) {
                 shell("ssh-keygen -qp -P 'open up ' -N '' -f " + type + "; ssh-add -D; ssh-add " + type);
                 assertThat(refusal(ofAgent)).as(type).isEmpty();
@@ -174,7 +173,7 @@ final class BastionLabTest {
     private void shell(String line) throws InterruptedException {
         var ended = Program.run(
                 Map.of("SSH_AUTH_SOCK", folder.resolve("agent").toString()),
-                SOON,
+                Await.DEADLINE,
                 "sh",
                 "-ec",
                 "umask 077; cd \"$0\"; " + line,
@@ -192,7 +191,7 @@ final class BastionLabTest {
         var login =
                 new SshSettings.Login(bastion, 22, "core", keys, Lab.STATE.resolve("known_hosts"), Optional.empty());
         try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new SshHostsLabTest.WallClock())) {
-            return hosts.look(bastion, Optional.empty(), SOON) instanceof HostView.Unreached unreached
+            return hosts.look(bastion, Optional.empty(), Await.DEADLINE) instanceof HostView.Unreached unreached
                     ? unreached.why()
                     : "";
         }
@@ -212,7 +211,7 @@ final class BastionLabTest {
                 3,
                 "echo AllowTcpForwarding no | sudo tee /etc/ssh/sshd_config.d/closed.conf; sudo systemctl reload ssh");
         try (var health = LabBot.quorate("health", "--config", config.toString())) {
-            assertThat(health.end(SOON).text().replaceAll("\\s+", " "))
+            assertThat(health.end().text().replaceAll("\\s+", " "))
                     .contains("2 of 3", "through 10.0.1.3: its sshd forbids forwarding to 127.0.0.1:2379")
                     .doesNotContain("replace member");
         } finally {

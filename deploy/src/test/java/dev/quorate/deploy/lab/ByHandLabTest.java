@@ -6,10 +6,10 @@ import static dev.quorate.deploy.lab.AdviceLabTest.outcome;
 import static dev.quorate.deploy.lab.ProceduresLabTest.losesDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -19,10 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Somebody types what the bot prints for hosts that it has no login on. Every command has to succeed.
 @Tag("lab")
-@Tag("patient")
+@Tag("kubernetes")
 final class ByHandLabTest {
     private static final String SETTINGS = "/etc/etcd/etcd.conf";
-    private static final Duration SOON = Duration.ofSeconds(90);
 
     @AfterAll
     static void shut() throws InterruptedException {
@@ -115,12 +114,10 @@ final class ByHandLabTest {
                 awaits(bot, "1 healthy");
             }
             for (var ask : all("^Ask me `([^`]+)`", step)) {
-                Await.holds(
-                        "a quorum",
-                        SOON,
-                        () -> !bot.says("alice", "health").text().contains("without quorum"));
+                Await.until(
+                        "a quorum", () -> !bot.says("alice", "health").text().contains("without quorum"));
                 if (ask.startsWith("promote")) {
-                    Await.holds("the promotion", SOON, () -> outcome(bot, ask).code() == 0);
+                    Await.until("the promotion", () -> outcome(bot, ask).code() == 0);
                 } else {
                     follows(ask);
                 }

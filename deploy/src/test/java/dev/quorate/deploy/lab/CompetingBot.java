@@ -8,14 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /// One of several `quorate serve` on one database, with a folder and a socket of its own. It leads or stands by.
 final class CompetingBot implements AutoCloseable {
-    private static final Duration ANSWER = Duration.ofSeconds(90);
-
     private final String name;
     private final Path folder;
     private Program serving;
@@ -98,14 +95,14 @@ final class CompetingBot implements AutoCloseable {
     Ended says(String person, String command) throws InterruptedException {
         try (var chat =
                 LabBot.quorate("chat", "--config", config(), "--as", person, "-c", command, "--json", "--no-wait")) {
-            return chat.end(ANSWER);
+            return chat.end();
         }
     }
 
     /// Runs `record verify` with this bot's configuration.
     Ended verifies() throws InterruptedException {
         try (var verify = LabBot.quorate("record", "verify", "--config", config())) {
-            return verify.end(ANSWER);
+            return verify.end();
         }
     }
 

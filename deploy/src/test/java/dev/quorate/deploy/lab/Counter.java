@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,26 +34,23 @@ final class Counter implements AutoCloseable {
     }
 
     private void count() {
-        var last = System.nanoTime();
+        var stall = Duration.ZERO;
         var at = 0;
         for (var number = 0; !over; number++) {
             var key = PREFIX + "%06d".formatted(number);
-            if (gateway.put(hosts.get(at), key, String.valueOf(number))) {
+            var began = System.nanoTime();
+            var written = gateway.put(hosts.get(at), key, String.valueOf(number));
+            // Time beyond the timeout and the pace is this thread's own delay, and no stall of the cluster.
+            stall = stall.plus(PACE).plusNanos(Math.min(System.nanoTime() - began, Gateway.WRITE.toNanos()));
+            longestStall = stall.compareTo(longestStall) > 0 ? stall : longestStall;
+            if (written) {
                 acknowledged.add(key);
-                last = stalledSince(last);
+                stall = Duration.ZERO;
             } else {
                 at = (at + 1) % hosts.size();
             }
             pause();
         }
-        var _ = stalledSince(last);
-    }
-
-    private long stalledSince(long last) {
-        var now = System.nanoTime();
-        var stall = Duration.ofNanos(now - last);
-        longestStall = stall.compareTo(longestStall) > 0 ? stall : longestStall;
-        return now;
     }
 
     private static void pause() {
@@ -65,9 +63,9 @@ final class Counter implements AutoCloseable {
 
     /// Stops, and checks that this host's etcd has every acknowledged number.
     Duration endsWithEveryNumberAt(int host) throws InterruptedException, IOException {
+        Await.until("more than 20 acknowledged numbers", () -> acknowledged.size() > 20);
         close();
-        thread.join();
-        assertThat(acknowledged).hasSizeGreaterThan(20);
+        assertThat(thread.join(Await.DEADLINE)).as("the client has ended").isTrue();
         assertThat(gateway.keys(host, PREFIX)).containsAll(acknowledged);
         return longestStall;
     }

@@ -3,15 +3,15 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The mild cures and the replacement by a new host, each after the diagnosis has named it.
-@Tag("flavors")
+@Tag("lab")
+@Tag("advice")
 final class CuresLabTest {
-
     private static final Kind KIND = Kind.of("etcd2", "bookworm");
     private static final String UNMOUNT = """
         sudo sh -ec 'systemctl stop etcd2; mkdir /srv/kv; mv /var/lib/etcd2/member /srv/kv/; chown etcd: /srv/kv
@@ -45,7 +45,6 @@ final class CuresLabTest {
         }
     }
 
-    @Tag("patient")
     @Test
     void each_fault_of_a_member_is_cured_by_the_plan_that_is_named() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(KIND, 4, "--spare", "1")) {
@@ -71,12 +70,11 @@ final class CuresLabTest {
             fixture.follows("replace member 10.0.1.2 with 10.0.1.4");
 
             assertThat(fixture.etcd().members(1)).hasSize(3);
-            assertThat(Stream.of(1, 3, 4).map(fixture.etcd()::data).distinct()).hasSize(1);
+            fixture.etcd().awaitSameData(List.of(1, 3, 4));
             assertThat(Lab.get("story")).endsWith("written before");
         }
     }
 
-    @Tag("patient")
     @Test
     void two_wiped_members_of_five_are_replaced_in_one_plan() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(KIND, 6, "--spare", "1")) {
@@ -90,7 +88,6 @@ final class CuresLabTest {
         }
     }
 
-    @Tag("patient")
     @Test
     void a_lone_voter_survives_an_add_that_never_started() throws InterruptedException {
         try (var fixture = LabFixture.on(KIND, 1)) {

@@ -7,11 +7,11 @@ import com.google.gson.JsonObject;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The story of the README on Discord, and on Discord and Slack together: a real bot and real hosts, and chats
 /// that note whatever the real ones forbid.
 @Tag("lab")
+@Tag("chats")
 final class DiscordLabTest {
     private static final String OPS = "1100000000000000001";
     private static final String ALICE = "1000000000000000001";
@@ -30,8 +31,6 @@ final class DiscordLabTest {
     private static final String CHANNEL = "C024BE91L";
     private static final String ALICE_IN_SLACK = "U024BE7LH";
     private static final String BOB_IN_SLACK = "U024BE7LJ";
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration RUN = Duration.ofMinutes(2);
 
     @TempDir
     private Path folder;
@@ -42,6 +41,7 @@ final class DiscordLabTest {
         Lab.put("story", "written before");
     }
 
+    @Tag("smoke")
     @Test
     void a_wiped_member_is_replaced_from_a_channel_that_says_everything_twice() throws Exception {
         try (var discord = opened()) {
@@ -54,9 +54,9 @@ final class DiscordLabTest {
                 asksOn(discord);
                 var card = cardOn(discord);
                 approvesOn(discord, ALICE, card);
-                Await.holds("the refusal", SOON, () -> discord.transcript(OPS).contains("approve their own plan"));
+                Await.until("the refusal", () -> discord.transcript(OPS).contains("approve their own plan"));
                 approvesOn(discord, BOB, card);
-                Await.holds("the vote", SOON, () -> discord.transcript(OPS).contains("approved by bob"));
+                Await.until("the vote", () -> discord.transcript(OPS).contains("approved by bob"));
                 discord.cutSockets();
                 isToldToItsEnd(discord, card);
             } finally {
@@ -76,14 +76,13 @@ final class DiscordLabTest {
             try (var _ = LabBot.in(folder, onBoth(slack, discord))) {
                 Lab.hurt(2, "wipe");
                 Lab.awaitSurvivors();
-                Await.holds("a socket", SOON, () -> slack.openSockets() > 0);
+                Await.until("a socket", () -> slack.openSockets() > 0);
                 slack.person(ALICE_IN_SLACK).mentions(CHANNEL, "replace member 10.0.1.2 because its disk is gone");
                 var there = cardIn(slack);
                 var here = cardOn(discord);
                 approvesOn(discord, ALICE, here);
-                Await.holds(
+                Await.until(
                         "one person with two accounts is one person",
-                        SOON,
                         () -> slack.transcript(CHANNEL, there).contains("approve their own plan"));
                 approvesOn(discord, BOB, here);
                 isToldToItsEnd(discord, here);
@@ -97,8 +96,6 @@ final class DiscordLabTest {
         }
     }
 
-    /// A regular build plays the other direction.
-    @Tag("patient")
     @Test
     void asked_on_discord_and_approved_in_slack() throws Exception {
         try (var slack = FakeSlack.start(new WallClock());
@@ -112,9 +109,8 @@ final class DiscordLabTest {
                 var here = cardOn(discord);
                 var there = cardIn(slack);
                 slack.person(ALICE_IN_SLACK).clicks(CHANNEL, there, "approve");
-                Await.holds(
+                Await.until(
                         "one person with two accounts is one person",
-                        SOON,
                         () -> discord.transcript(OPS).contains("approve their own plan"));
                 slack.person(BOB_IN_SLACK).clicks(CHANNEL, there, "approve");
                 isToldToItsEnd(slack, there);
@@ -137,8 +133,7 @@ final class DiscordLabTest {
     }
 
     private static void asksOn(FakeDiscord discord) throws InterruptedException {
-        Await.holds(
-                "the commands", SOON, () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
         discord.person(ALICE)
                 .commands(OPS, "quorate replace-member", "member", "10.0.1.2", "reason", "its disk is gone")
                 .awaitAnswer();
@@ -158,19 +153,17 @@ final class DiscordLabTest {
                 .orElseThrow();
     }
 
-    private static ObjectNode cardOn(FakeDiscord discord) throws InterruptedException {
-        return Await.found(
+    private static ObjectNode cardOn(FakeDiscord discord) {
+        return Await.value(
                 "a card on Discord",
-                SOON,
                 () -> discord.messages(OPS).stream()
                         .filter(message -> message.toString().contains("\"approve:"))
                         .findFirst());
     }
 
-    private static String cardIn(FakeSlack slack) throws InterruptedException {
-        return Await.<JsonObject>found(
+    private static String cardIn(FakeSlack slack) {
+        return Await.<JsonObject>value(
                         "a card in Slack",
-                        SOON,
                         () -> slack.messages(CHANNEL).stream()
                                 .filter(message -> message.toString().contains("\"action_id\":\"approve\""))
                                 .findFirst())
@@ -178,11 +171,11 @@ final class DiscordLabTest {
                 .getAsString();
     }
 
-    private static void isToldToItsEnd(FakeDiscord discord, ObjectNode card) throws InterruptedException {
+    private static void isToldToItsEnd(FakeDiscord discord, ObjectNode card) {
         var id = card.path("id").asText();
-        Await.holds("the end on Discord", RUN, () -> discord.transcript(OPS).contains("Result:"));
-        Await.holds("the picture on Discord", RUN, () -> discord.transcript(OPS).contains(".png"));
-        Await.holds("the end on its card", RUN, () -> ended(discord.message(OPS, id)));
+        Await.until("the end on Discord", () -> discord.transcript(OPS).contains("Result:"));
+        Await.until("the picture on Discord", () -> discord.transcript(OPS).contains(".png"));
+        Await.until("the end on its card", () -> ended(discord.message(OPS, id)));
         assertThat(discord.transcript(OPS))
                 .containsSubsequence("Running", "step 3 of", "step 10 of", "Done:")
                 .contains("approved by bob", "-step-8-10.0.1.2.log")
@@ -195,16 +188,12 @@ final class DiscordLabTest {
                 .isPresent();
     }
 
-    private static void isToldToItsEnd(FakeSlack slack, String card) throws InterruptedException {
-        Await.holds(
-                "the end in Slack", RUN, () -> slack.transcript(CHANNEL, card).contains("Result:"));
-        Await.holds(
-                "the picture in Slack",
-                RUN,
-                () -> slack.transcript(CHANNEL, card).contains(".png]"));
-        Await.holds(
+    private static void isToldToItsEnd(FakeSlack slack, String card) {
+        Await.until("the end in Slack", () -> slack.transcript(CHANNEL, card).contains("Result:"));
+        Await.until(
+                "the picture in Slack", () -> slack.transcript(CHANNEL, card).contains(".png]"));
+        Await.until(
                 "the end on its card",
-                RUN,
                 () -> slack.message(CHANNEL, card)
                         .filter(message -> !message.toString().contains("action_id"))
                         .isPresent());
@@ -212,17 +201,14 @@ final class DiscordLabTest {
     }
 
     private void isReplaced(String old) throws InterruptedException {
-        assertThat(Etcd.isHealthy()).isTrue();
-        assertThat(Etcd.members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
+        Etcd.endsWithout(old);
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
     private void isFoundGood() throws InterruptedException {
         try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
-            assertThat(check.end(SOON.multipliedBy(2)).text())
-                    .contains("discord: ")
-                    .doesNotContain("fail  discord");
+            assertThat(check.end().text()).contains("discord: ").doesNotContain("fail  discord");
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.quorate.deploy.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.testing.Await;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -31,6 +35,13 @@ final class Etcd {
                 && IntStream.rangeClosed(1, Lab.HOSTS)
                         .allMatch(
                                 host -> GATEWAY.isHealthy(host) && members(host).equals(first));
+    }
+
+    /// Checks the end of a replacement: three healthy voters without the old id, all with the same data.
+    static void endsWithout(String old) {
+        Await.until("three healthy voters", Etcd::isHealthy);
+        assertThat(members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
+        GATEWAY.awaitSameData(List.of(1, 2, 3));
     }
 
     static boolean leads(int host) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,9 +17,8 @@ import java.util.stream.Stream;
 /// One run of two bots in which the leader is frozen or killed. It wakes or restarts on schedule, whether or not the
 /// other bot has taken over.
 final class FailoverRun {
-    private static final Duration START = Duration.ofMinutes(1);
     /// Covers the pauses and a takeover after each: the lease of 10 s plus the longest call.
-    private static final Duration END = Duration.ofMinutes(6);
+    private static final Duration HOLDUPS = Duration.ofMinutes(5);
     /// The polling interval; a frozen bot that wakes acts within a few intervals.
     private static final Duration LOOK = Duration.ofMillis(2);
 
@@ -27,8 +27,8 @@ final class FailoverRun {
     private final Deque<LeaderFaults.LeaderFault> coming;
     private final List<Held> held = new ArrayList<>();
 
-    /// - `until`: by System.nanoTime
-    private record Held(CompetingBot bot, LeaderFaults.LeaderFault fault, long until) {}
+    /// - `since`: by System.nanoTime
+    private record Held(CompetingBot bot, LeaderFaults.LeaderFault fault, long since) {}
 
     FailoverRun(List<CompetingBot> bots, RunRecord record, LeaderFaults faults) {
         this.bots = List.copyOf(bots);
@@ -37,10 +37,9 @@ final class FailoverRun {
     }
 
     /// Returns the leader, once the others stand by.
-    static CompetingBot leader(List<CompetingBot> bots) throws InterruptedException {
-        Await.holds(
+    static CompetingBot leader(List<CompetingBot> bots) {
+        Await.until(
                 "one bot that leads and others that stand by",
-                START,
                 () -> bots.stream().filter(CompetingBot::leads).count() == 1
                         && bots.stream().allMatch(bot -> bot.leads() || bot.standsBy()));
         return bots.stream().filter(CompetingBot::leads).findFirst().orElseThrow();
@@ -48,9 +47,9 @@ final class FailoverRun {
 
     /// Plays until the run has come to rest and all bots are back.
     RunState play() throws InterruptedException {
-        var end = System.nanoTime() + END.toNanos();
+        var began = System.nanoTime();
         while (!rests() || !held.isEmpty()) {
-            assertThat(System.nanoTime()).as("%s", record).isLessThan(end);
+            assertThat(elapsedSince(began)).as("%s", record).isLessThan(HOLDUPS.plus(Await.DEADLINE));
             letBack();
             if (isDue()) {
                 var leader = free().filter(CompetingBot::leads).findFirst();
@@ -61,6 +60,10 @@ final class FailoverRun {
             Thread.sleep(LOOK);
         }
         return record.progress().state();
+    }
+
+    private static Duration elapsedSince(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
     private Stream<CompetingBot> free() {
@@ -91,13 +94,13 @@ final class FailoverRun {
             case FROZEN -> bot.freeze();
             case KILLED -> bot.kill();
         }
-        held.add(new Held(bot, fault, System.nanoTime() + fault.pause().toNanos()));
+        held.add(new Held(bot, fault, System.nanoTime()));
     }
 
     private void letBack() throws InterruptedException {
         for (Iterator<Held> each = held.iterator(); each.hasNext(); ) {
             var one = each.next();
-            if (System.nanoTime() - one.until() >= 0) {
+            if (elapsedSince(one.since()).compareTo(one.fault().pause()) >= 0) {
                 switch (one.fault().kind()) {
                     case FROZEN -> one.bot().wake();
                     case KILLED -> one.bot().restart();

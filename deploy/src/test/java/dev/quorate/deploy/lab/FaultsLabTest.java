@@ -13,12 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests faults of the bot and of real hosts in the middle of a run. The run succeeds, or it stops, says why, and
-/// continues when the cause is gone. Two tests wait for minutes: `-Dtest.excludedGroups=` runs these too.
+/// continues when the cause is gone.
 @Tag("lab")
+@Tag("crashes")
 final class FaultsLabTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration END = Duration.ofMinutes(3);
-
     /// The bot's own log stays below this size; its record's log is far larger.
     private static final long BYTES = 64 << 10;
 
@@ -40,13 +38,13 @@ final class FaultsLabTest {
         var aftermath = new MembershipAudit();
         at(KillPoint.FENCE_INTENDED, (bot, record) -> {
             bot.mayWriteUpTo(BYTES);
-            var ended = bot.end(SOON);
+            var ended = bot.end();
             assertThat(ended.code()).as("%s", ended).isEqualTo(1);
             assertThat(ended.err())
                     .anyMatch(line -> line.contains("the bot ends: ") && line.contains("the disk reports an error"));
             var before = record.entries().size();
             bot.restart();
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
             assertThat(record.entries().get(before).event()).isInstanceOf(RunEvent.Recovered.class);
         });
         aftermath.isOneRemovalAndOneAdd();
@@ -57,32 +55,30 @@ final class FaultsLabTest {
         var aftermath = new MembershipAudit();
         at(KillPoint.DROP_IN_ACTED, (_, record) -> {
             Lab.hurt(2, "reboot");
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
             assertThat(record.events(RunEvent.Rebooted.class)).hasSize(1);
         });
         aftermath.isOneRemovalAndOneAdd();
     }
 
     @Test
-    @Tag("patient")
     void a_survivor_that_is_cut_off_stops_the_run_and_retry_goes_on_when_it_is_back() throws Exception {
         var aftermath = new MembershipAudit();
         at(KillPoint.REMOVE_ACTED, (bot, record) -> {
             Lab.hurt(3, "partition");
             // The run first waits five minutes for the member.
-            assertThat(record.end(END.plusMinutes(5))).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
+            assertThat(record.endAfter(Duration.ofMinutes(5))).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
             Lab.heal();
             Lab.awaitSurvivors();
             var retried = bot.says("carol", "retry");
             assertThat(retried.code()).as("%s", retried).isZero();
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
         });
         aftermath.isOneRemovalAndOneAdd();
     }
 
     /// Another process holds the peer port, so etcd exits and systemd restarts it every ten seconds.
     @Test
-    @Tag("patient")
     void a_unit_that_does_not_come_up_is_put_before_a_person_and_retry_goes_on_when_it_does() throws Exception {
         var aftermath = new MembershipAudit();
         at(KillPoint.ADD_INTENDED, (bot, record) -> {
@@ -91,14 +87,14 @@ final class FaultsLabTest {
                     "sudo systemd-run --quiet --unit=squatter /usr/bin/etcd --data-dir=/run/squatter"
                             + " --listen-peer-urls=http://10.0.1.2:2380 --listen-client-urls=http://127.0.0.1:4379"
                             + " --advertise-client-urls=http://127.0.0.1:4379");
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
+            assertThat(record.endAfter(Duration.ofMinutes(2))).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
             assertThat(record.events(RunEvent.Heard.class).flatMap(heard -> heard.lines().stream()))
                     .anyMatch(line -> line.contains("address already in use"));
             Lab.on(2, "sudo systemctl stop squatter");
             Lab.on(2, "sudo systemctl restart etcd2");
             var retried = bot.says("carol", "retry");
             assertThat(retried.code()).as("%s", retried).isZero();
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
         });
         aftermath.isOneRemovalAndOneAdd();
     }
@@ -110,7 +106,7 @@ final class FaultsLabTest {
             try (var record = new RunRecord(bot.store());
                     var _ = bot.saying("bob", "approve " + digest)) {
                 var plan = record.progress().request().plan();
-                record.await(point.name(), END, event -> point.is(event, plan));
+                record.await(point.name(), event -> point.is(event, plan));
                 story.goesOn(bot, record);
             }
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +21,6 @@ import java.util.TreeSet;
 /// Queries a lab cluster over etcd's HTTP gateway, a path that the product does not use. Uses the lab's certificates
 /// if there are any.
 final class Gateway {
-    private static final Duration SHORT = Duration.ofSeconds(2);
     /// A write proposed during a leader change may be dropped without a response. A longer wait would only measure the
     /// timeout.
     static final Duration WRITE = Duration.ofMillis(500);
@@ -45,7 +46,7 @@ final class Gateway {
     }
 
     private static HttpClient.Builder client() {
-        return HttpClient.newBuilder().connectTimeout(SHORT).version(HttpClient.Version.HTTP_1_1);
+        return HttpClient.newBuilder().connectTimeout(Await.DEADLINE).version(HttpClient.Version.HTTP_1_1);
     }
 
     /// Ids in hex, each with its peer URL and what it is, as this host's etcd lists them.
@@ -77,7 +78,7 @@ final class Gateway {
 
     boolean isHealthy(int host) {
         try {
-            return send(HttpRequest.newBuilder(uri(host, "/health")), SHORT)
+            return send(HttpRequest.newBuilder(uri(host, "/health")), Await.DEADLINE)
                     .path("health")
                     .asText()
                     .equals("true");
@@ -112,6 +113,13 @@ final class Gateway {
         return found;
     }
 
+    /// Waits until these hosts hold the same keys and values at the same revision.
+    void awaitSameData(List<Integer> hosts) {
+        Await.until(
+                "the same data on " + hosts,
+                () -> hosts.stream().map(this::data).distinct().count() == 1);
+    }
+
     /// Its revision and all keys with their values, by a read that asks no other member.
     String data(int host) {
         try {
@@ -127,7 +135,7 @@ final class Gateway {
     }
 
     private JsonNode post(int host, String path, String body) throws IOException {
-        return send(posting(host, path, body), SHORT);
+        return send(posting(host, path, body), Await.DEADLINE);
     }
 
     private HttpRequest.Builder posting(int host, String path, String body) {

@@ -3,11 +3,15 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Adds, removes and moves members while a client counts.
+@Tag("lab")
 @Tag("flavors")
 final class GrowAndShrinkLabTest {
     @AfterAll
@@ -15,9 +19,7 @@ final class GrowAndShrinkLabTest {
         Lab.shut();
     }
 
-    /// The story of Container Linux's document: five hosts, a discovery token for three. A regular build promotes one
-    /// proxy, in the next story.
-    @Tag("patient")
+    /// The story of Container Linux's document: five hosts, a discovery token for three.
     @Test
     void two_proxies_become_voters_one_after_the_other() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("etcd2", "bookworm"), 5, "--members", "3")) {
@@ -43,20 +45,14 @@ final class GrowAndShrinkLabTest {
         }
     }
 
-    /// A regular build adds and removes a member in [ProceduresLabTest].
-    @Tag("patient")
-    @Test
-    void a_spare_host_joins_and_a_member_leaves() throws InterruptedException, IOException {
-        changesOneForAnother(Kind.of("etcd-member", "trixie"));
+    static Stream<Kind> kinds() {
+        return Stream.of(
+                Kind.of("etcd-member", "trixie"), Kind.of("etcd", "bookworm").withTls());
     }
 
-    @Tag("patient")
-    @Test
-    void a_spare_host_joins_and_a_member_leaves_with_tls() throws InterruptedException, IOException {
-        changesOneForAnother(Kind.of("etcd", "bookworm").withTls());
-    }
-
-    private static void changesOneForAnother(Kind kind) throws InterruptedException, IOException {
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("kinds")
+    void a_spare_host_joins_and_a_member_leaves(Kind kind) throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(kind, 4, "--spare", "1")) {
             fixture.does("add member newcomer at 10.0.1.4", 1, 2, 3);
             fixture.does("remove member 10.0.1.1", 2, 3, 1);
@@ -64,8 +60,6 @@ final class GrowAndShrinkLabTest {
         }
     }
 
-    /// A regular build moves the leader in the story of the proxy above.
-    @Tag("patient")
     @Test
     void the_leader_moves_to_a_spare_host() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("config-file", "bookworm"), 4, "--spare", "1")) {

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.night.Line;
 import java.time.Duration;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import java.util.Set;
 /// free in simulated time; here somebody says `stop`, and the operator goes on as after any other stop.
 final class Impatience {
     private static final Duration FOR_A_STEP = Duration.ofSeconds(25);
-    private static final Duration FOR_AN_ANSWER = Duration.ofSeconds(45);
 
     private Optional<String> running = Optional.empty();
     /// Counts only the time in which the bot was not paused.
@@ -17,7 +17,7 @@ final class Impatience {
 
     /// Shortens the operator's wait for the next line. While a plan runs it is cut into pieces instead.
     Duration limit(Duration patience) {
-        var most = running.isPresent() ? FOR_A_STEP.minus(withoutProgress) : FOR_AN_ANSWER;
+        var most = running.isPresent() ? FOR_A_STEP.minus(withoutProgress) : Await.DEADLINE;
         return patience.compareTo(most) < 0 ? patience : most;
     }
 

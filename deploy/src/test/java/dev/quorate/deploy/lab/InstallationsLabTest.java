@@ -3,7 +3,6 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A unit in /etc, hosts that Quorate shares with another etcd, and hosts that it may not enter.
 @Tag("lab")
+@Tag("hosts")
 final class InstallationsLabTest {
     private static final String SECOND = """
         sudo tee /etc/systemd/system/etcd-events.service <<END
@@ -87,7 +87,7 @@ final class InstallationsLabTest {
     void without_ssh_questions_are_answered_and_plans_that_need_a_host_say_so() throws InterruptedException {
         try (var bot = LabBot.in(folder, Map.of("    ssh:", "    # ssh:"));
                 var check = LabBot.quorate("check", "--config", bot.config())) {
-            assertThat(check.end(Duration.ofMinutes(1)).out())
+            assertThat(check.end().out())
                     .anyMatch(line -> line.startsWith("ok") && line.contains("not checked, because"));
             assertThat(bot.says("alice", "health").text())
                     .contains("lab is healthy", "hold the same data")

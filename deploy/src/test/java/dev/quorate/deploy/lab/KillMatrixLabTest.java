@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -25,12 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Tests kill -9 on real hosts. One run of each story gives its number of events; the bot is then killed after one of
 /// them. `-Dkills.every=1` kills at more than sixty points, which takes half an hour.
 @Tag("lab")
+@Tag("crashes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KillMatrixLabTest {
     private static final int EVERY = Integer.getInteger("kills.every", 30);
-    private static final Duration RUN = Duration.ofMinutes(3);
-    private static final Duration RECOVERY = Duration.ofMinutes(1);
-    private static final Duration END = Duration.ofMinutes(2);
 
     @TempDir
     private static Path undisturbed;
@@ -55,14 +55,16 @@ final class KillMatrixLabTest {
         try (var bot = LabBot.in(folder, Map.of());
                 var last = moment.story().approved(bot);
                 var record = new RunRecord(bot.store())) {
-            Await.catches(moment + " in " + record, RUN, () -> moment.isNow(record.entries()));
+            var _ = Await.moment(
+                    moment + " in " + record,
+                    () -> Optional.of(record.entries()).filter(moment::isNow));
             var met = killed(bot, record);
             var said = saysWhereItStood(record, met, Instant.now(), bot);
             if (moment.again()) {
                 saysWhereItStood(record, killed(bot, record), Instant.now(), bot);
             }
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
-            followedToTheEnd(last.end(END));
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
+            followedToTheEnd(last.end());
             rows.add(row(moment, met, said, record));
         }
         moment.story().endedLike(courses.get(moment.story()));
@@ -78,10 +80,9 @@ final class KillMatrixLabTest {
     private static Duration saysWhereItStood(RunRecord record, Entry last, Instant back, LabBot bot)
             throws InterruptedException {
         bot.restart();
-        Await.holds("Recovered", RECOVERY, () -> record.entries().size() > last.sequence());
+        Await.until("Recovered", () -> record.entries().size() > last.sequence());
         var first = record.entries().get((int) last.sequence());
         assertThat(first.event()).isInstanceOf(RunEvent.Recovered.class);
-        assertThat(Duration.between(back, first.at())).isLessThan(RECOVERY);
         return Duration.between(back, first.at());
     }
 

@@ -2,8 +2,8 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,6 @@ enum KillStory {
     record Course(int events, List<Long> starts) {}
 
     private static final List<Integer> HOSTS = List.of(1, 2, 3);
-    private static final Duration END = Duration.ofMinutes(2);
 
     private final int approvals;
     private final int stride;
@@ -74,7 +73,7 @@ enum KillStory {
         begin();
         try (var bot = LabBot.in(folder, Map.of());
                 var last = approved(bot)) {
-            assertThat(last.end(END).code()).isZero();
+            assertThat(last.end().code()).isZero();
             try (var record = new RunRecord(bot.store())) {
                 return new Course((int) KillMoment.counted(record.entries()).count(), starts());
             }
@@ -91,7 +90,7 @@ enum KillStory {
     /// Checks for three healthy voters with the earlier data, that nothing was set aside twice, and that no etcd
     /// started more often than in the undisturbed run.
     void endedLike(Course course) throws InterruptedException {
-        Await.holds("three healthy voters", END, Etcd::isHealthy);
+        Await.until("three healthy voters", Etcd::isHealthy);
         assertThat(Lab.get("story")).endsWith("written before");
         assertThat(starts()).isEqualTo(course.starts());
         for (var host : HOSTS) {

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,6 @@ final class Lab {
     static final Path STATE =
             Path.of(Objects.requireNonNullElse(System.getenv("QUORATE_LAB_STATE"), "/var/lib/quorate-lab"));
 
-    private static final Duration LONG = Duration.ofMinutes(2);
     private static final Duration BUILDING = Duration.ofMinutes(30);
 
     private Lab() {}
@@ -41,7 +41,7 @@ final class Lab {
     static void renew() throws InterruptedException {
         run("down");
         run("up", String.valueOf(HOSTS), "--discovery");
-        Await.holds("three healthy voters", LONG, Etcd::isHealthy);
+        Await.until("three healthy voters", Etcd::isHealthy);
     }
 
     /// New hosts, with these choices of `deploy/lab up`. They meet by discovery unless one is `--static`.
@@ -73,7 +73,7 @@ final class Lab {
 
     /// Waits until host 1 or 3 leads, since host 2 may have been the leader.
     static void awaitSurvivors() throws InterruptedException {
-        Await.holds("a leader among the survivors", LONG, () -> Etcd.leads(1) || Etcd.leads(3));
+        Await.until("a leader among the survivors", () -> Etcd.leads(1) || Etcd.leads(3));
     }
 
     static void heal() throws InterruptedException {
@@ -120,20 +120,21 @@ final class Lab {
 
     /// Builds this release of etcd unless it is cached.
     static void fetch(String version) throws InterruptedException {
-        run(BUILDING, "fetch", "--etcd", version);
+        try (var program = start("fetch", "--etcd", version)) {
+            program.end(BUILDING.plus(Await.DEADLINE)).requireSuccess();
+        }
     }
 
     /// Runs a command of `deploy/lab`, which must succeed.
     static Ended run(String... words) throws InterruptedException {
-        return run(LONG, words);
+        try (var program = start(words)) {
+            return program.end().requireSuccess();
+        }
     }
 
-    private static Ended run(Duration within, String... words) throws InterruptedException {
+    private static Program start(String... words) {
         var call = new ArrayList<>(List.of(checkout().resolve("deploy/lab").toString()));
         call.addAll(Arrays.asList(words));
-        try (var program = Program.start(Map.of(), call)) {
-            var ended = program.end(within);
-            return ended.requireSuccess();
-        }
+        return Program.start(Map.of(), call);
     }
 }

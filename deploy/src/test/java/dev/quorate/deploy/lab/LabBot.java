@@ -1,9 +1,9 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,9 +12,6 @@ import java.util.Map;
 /// The product: `deploy/quorate serve` and its chat, with a configuration, a store and a socket in a folder
 /// of their own, for the cluster of the lab.
 final class LabBot implements AutoCloseable {
-    private static final Duration READY = Duration.ofMinutes(3);
-    private static final Duration ANSWER = Duration.ofMinutes(5);
-
     private final Path folder;
     private Program serving;
 
@@ -97,14 +94,14 @@ final class LabBot implements AutoCloseable {
     /// Sends a signal such as `STOP`, unless the bot has ended.
     void signal(String name) throws InterruptedException {
         if (serving.isRunning()) {
-            var _ = Program.run(Map.of(), READY, "sh", "-c", "kill -s " + name + " " + serving.pid());
+            var _ = Program.run(Map.of(), Await.DEADLINE, "sh", "-c", "kill -s " + name + " " + serving.pid());
         }
     }
 
     /// Sends SIGTERM and returns the bot's output up to its exit.
-    Ended terminate(Duration within) throws InterruptedException {
+    Ended terminate() throws InterruptedException {
         serving.terminate();
-        return serving.end(within);
+        return serving.end();
     }
 
     /// Limits each file to this many bytes, so that the record cannot grow.
@@ -113,8 +110,8 @@ final class LabBot implements AutoCloseable {
     }
 
     /// Waits until the bot exits on its own.
-    Ended end(Duration within) throws InterruptedException {
-        return serving.end(within);
+    Ended end() throws InterruptedException {
+        return serving.end();
     }
 
     /// Starts again; returns when it is ready.
@@ -125,7 +122,7 @@ final class LabBot implements AutoCloseable {
 
     private Program serve() throws InterruptedException {
         var program = quorate("serve", "--config", config());
-        Await.holds("a bot that is ready", READY, () -> {
+        Await.until("a bot that is ready", () -> {
             if (!program.isRunning()) {
                 throw new AssertionError("the bot has ended: " + program.complaints());
             }
@@ -137,7 +134,7 @@ final class LabBot implements AutoCloseable {
     /// Sends one command as this person, and returns the chat's JSON output once it has finished.
     Ended says(String person, String command, String... options) throws InterruptedException {
         try (var chat = saying(person, command, options)) {
-            return chat.end(ANSWER);
+            return chat.end();
         }
     }
 

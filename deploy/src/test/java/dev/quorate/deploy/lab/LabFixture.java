@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.stream.IntStream;
 /// A lab of one kind, with a bot that uses the lab's own configuration. It offers the users' actions and the checks
 /// that every host must pass at the end of a story.
 final class LabFixture implements AutoCloseable {
-    private static final Duration SOON = Duration.ofSeconds(60);
     /// More than an election takes on a busy machine. `deploy/bench/speed-large` measures pauses.
     private static final Duration OUTAGE = Duration.ofSeconds(10);
 
@@ -46,15 +46,17 @@ final class LabFixture implements AutoCloseable {
 
     /// Waits until one of these hosts leads, since the broken member may have been the leader.
     void awaitsLeaderOn(Integer... hosts) throws InterruptedException {
-        Await.holds("a leader", SOON, () -> Arrays.stream(hosts).anyMatch(gateway::leads));
+        Await.until("a leader", () -> Arrays.stream(hosts).anyMatch(gateway::leads));
     }
 
     /// The host of the member that leads.
     int leader() {
-        return IntStream.rangeClosed(1, hosts)
-                .filter(gateway::leads)
-                .findFirst()
-                .orElseThrow();
+        return Await.value(
+                "a leader",
+                () -> IntStream.rangeClosed(1, hosts)
+                        .filter(gateway::leads)
+                        .boxed()
+                        .findFirst());
     }
 
     /// All hosts but this one.
@@ -119,15 +121,12 @@ final class LabFixture implements AutoCloseable {
     /// Checks again after all hosts have lost power at once.
     void endsWithVoters(Integer... voters) throws InterruptedException {
         var expected = List.of(voters);
-        Await.holds("healthy voters on " + expected, SOON, () -> areTheVoters(expected));
+        Await.until("healthy voters on " + expected, () -> areTheVoters(expected));
         var ids = gateway.members(expected.getFirst()).keySet();
-        Await.holds(
-                "the same data on " + expected,
-                SOON,
-                () -> expected.stream().map(gateway::data).distinct().count() == 1);
+        gateway.awaitSameData(expected);
         nothingIsLeft(expected);
         Lab.hurtAll("reboot");
-        Await.holds("healthy voters on " + expected + " after a power cut", SOON, () -> areTheVoters(expected));
+        Await.until("healthy voters on " + expected + " after a power cut", () -> areTheVoters(expected));
         assertThat(gateway.members(expected.getFirst()).keySet())
                 .as("who came back")
                 .isEqualTo(ids);
@@ -136,10 +135,12 @@ final class LabFixture implements AutoCloseable {
     }
 
     private int voterHost() {
-        return IntStream.rangeClosed(1, hosts)
-                .filter(gateway::isHealthy)
-                .findFirst()
-                .orElseThrow();
+        return Await.value(
+                "a healthy voter",
+                () -> IntStream.rangeClosed(1, hosts)
+                        .filter(gateway::isHealthy)
+                        .boxed()
+                        .findFirst());
     }
 
     private boolean areTheVoters(List<Integer> expected) {

@@ -86,10 +86,15 @@ final class LabStage implements Stage {
     }
 
     @Override
-    public void say(String person, String words) {
+    public String say(String person, String words) {
         inspected = Optional.empty();
         note(person + "> " + words);
-        run(() -> bot.say(person, words));
+        return get(() -> bot.say(person, words));
+    }
+
+    @Override
+    public Optional<Line> hearUnread(Duration simulatedPause) {
+        return hear(Duration.ZERO);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.night.Cluster;
 import dev.quorate.runbooks.night.Truth;
 import dev.quorate.runbooks.night.Writes;
@@ -81,9 +82,9 @@ final class LoggedWrites {
 
     /// Compares with the hosts that served at the last call of `hostsIfAllServe`.
     boolean doOthersServeWithin(Duration patience) throws InterruptedException {
-        var deadline = System.nanoTime() + patience.toNanos();
+        var began = System.nanoTime();
         while (readServing().equals(serving)) {
-            if (System.nanoTime() - deadline > 0) {
+            if (System.nanoTime() - began > patience.toNanos()) {
                 return false;
             }
         }
@@ -103,8 +104,8 @@ final class LoggedWrites {
 
     /// An action that was under way when the bot was paused may still rename a directory, so this reads until the
     /// names stay the same.
-    private Map<String, Writes> readDisks() throws InterruptedException {
-        return Await.found("disks on which nothing is renamed", Duration.ofSeconds(30), () -> {
+    private Map<String, Writes> readDisks() {
+        return Await.value("disks on which nothing is renamed", () -> {
             try {
                 var copies = listCopies();
                 var disks = new HashMap<String, Writes>();

@@ -6,39 +6,30 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The response to a removal gets lost. One of the two survivors freezes as soon as the removal is intended, so
 /// nothing can be committed, and the removal may still happen long after the call was given up.
 @Tag("lab")
+@Tag("crashes")
 final class LostAnswerLabTest {
     private static final int ATTEMPTS = 5;
-    private static final Duration RUN = Duration.ofMinutes(1);
-    private static final Duration END = Duration.ofMinutes(2);
 
     /// Freezing races with the removal, which takes some 50 ms; a removal that won is no lost answer, and
     /// the next attempt is made on new hosts.
-    @Test
-    void a_removal_whose_answer_got_lost_is_found_out_by_looking_and_made_once(@TempDir Path folder)
+    @ParameterizedTest(name = "the leader freezes: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_removal_whose_answer_got_lost_is_found_out_by_looking_and_made_once(boolean leader, @TempDir Path folder)
             throws InterruptedException, IOException {
-        losesTheAnswer(false, folder);
-    }
-
-    @Tag("patient")
-    @Test
-    void so_is_one_whose_leader_froze(@TempDir Path folder) throws InterruptedException, IOException {
-        losesTheAnswer(true, folder);
-    }
-
-    private static void losesTheAnswer(boolean leader, Path folder) throws InterruptedException, IOException {
         for (var attempt = 1; attempt <= ATTEMPTS; attempt++) {
             if (isLostAndFound(leader, Files.createDirectory(folder.resolve(String.valueOf(attempt))))) {
                 return;
@@ -57,24 +48,23 @@ final class LostAnswerLabTest {
                     var freezer = Freezer.of(survivor(leader));
                     var bob = bot.saying("bob", "approve " + digest)) {
                 var plan = record.progress().request().plan();
-                record.await("Intended of the removal", RUN, event -> isOfRemoval(event, plan));
+                record.await("Intended of the removal", event -> isOfRemoval(event, plan));
                 freezer.freeze();
                 if (!isUnknown(record, plan)) {
                     return false;
                 }
                 Lab.heal();
-                assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
-                assertThat(bob.end(END).code()).isZero();
+                assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
+                assertThat(bob.end().code()).isZero();
             }
         }
         aftermath.isOneRemovalAndOneAdd();
         return true;
     }
 
-    private static int survivor(boolean leader) throws InterruptedException {
-        var leads = Await.found(
+    private static int survivor(boolean leader) {
+        var leads = Await.value(
                 "a survivor that leads",
-                RUN,
                 () -> Stream.of(1, 3).filter(Etcd::leads).findFirst());
         var follows = leads == 1 ? 3 : 1;
         return leader ? leads : follows;
@@ -86,11 +76,10 @@ final class LostAnswerLabTest {
     }
 
     /// Waits for the removal's outcome, and returns whether the bot recorded it as unknown.
-    private static boolean isUnknown(RunRecord record, Plan plan) throws InterruptedException {
+    private static boolean isUnknown(RunRecord record, Plan plan) {
         var removal = KillPoint.REMOVE_ACTED;
         var outcome = record.await(
                 "an outcome of the removal",
-                RUN,
                 event -> event instanceof RunEvent.Unknown
                         || event instanceof RunEvent.Failed
                         || removal.is(event, plan));

@@ -2,7 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import dev.quorate.core.testing.Await;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 
 /// Checks with etcd after a disturbed replacement: exactly one member left, one joined, and three are healthy.
 final class MembershipAudit {
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Pattern REMOVED = Pattern.compile("removed member ([0-9a-f]+) from cluster");
     private static final Pattern ADDED = Pattern.compile("added (?:member|learner) ([0-9a-f]+) ");
 
@@ -19,7 +18,7 @@ final class MembershipAudit {
 
     /// Reads the journals of both survivors: each has applied every change of the membership.
     void isOneRemovalAndOneAdd() throws InterruptedException {
-        Await.holds("three healthy voters", SOON, Etcd::isHealthy);
+        Await.until("three healthy voters", Etcd::isHealthy);
         var now = Etcd.members(1).keySet();
         assertThat(now).doesNotContain(gone);
         var ever = new TreeSet<>(before);

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -15,9 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Wrong calls and wrong configurations of the program as it is shipped: exit code 2, and the mistake on stderr.
 @Tag("lab")
+@Tag("hosts")
 final class MisuseLabTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
-
     @TempDir
     private Path folder;
 
@@ -82,7 +80,7 @@ final class MisuseLabTest {
 
     private static String misused(String what, String... words) throws InterruptedException {
         try (var program = LabBot.quorate(words)) {
-            var ended = program.end(SOON);
+            var ended = program.end();
             assertThat(ended.code()).as("%s", ended).isEqualTo(2);
             assertThat(ended.out()).as("%s", ended).isEmpty();
             assertThat(ended.err())

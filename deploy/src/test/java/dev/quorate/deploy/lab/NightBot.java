@@ -3,6 +3,7 @@ package dev.quorate.deploy.lab;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.night.Line;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +27,6 @@ final class NightBot implements AutoCloseable {
     private static final Path DISK = Lab.STATE.resolve("bot");
     private static final Path FILLER = DISK.resolve("runaway.log");
     private static final String SIZE = "size=4g";
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final JsonMapper JSON = new JsonMapper();
     /// What the bot does not post by itself: the echo of other people's words, and the console's own protocol.
     private static final Set<String> NOT_POSTED = Set.of("", "said");
@@ -58,6 +58,7 @@ final class NightBot implements AutoCloseable {
             try (user) {
                 user.hearAll()
                         .map(NightBot::parse)
+                        .map(NightBot::toLine)
                         .filter(line -> !NOT_POSTED.contains(line.kind()))
                         .forEach(line -> room.add(Optional.of(line)));
             } catch (UncheckedIOException _) {
@@ -67,35 +68,46 @@ final class NightBot implements AutoCloseable {
         });
     }
 
-    private static Line parse(String text) {
+    private static JsonNode parse(String text) {
         try {
-            var json = JSON.readTree(text);
-            var state = json.path("state").asText("");
-            // A bot that has restarted shows the card of a run again, and that is no new plan.
-            var kind = json.path("kind").asText("");
-            return new Line(
-                    kind.equals("plan") && !state.equals("waiting") ? "card" : kind,
-                    json.path("plan").asText(""),
-                    json.path("step").asInt(),
-                    state,
-                    json.path("text").asText(""),
-                    json.path("steps").size(),
-                    json.path("remarks").valueStream().map(JsonNode::asText).toList());
+            return JSON.readTree(text);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Words to a bot that has ended are lost, as they are in a terminal.
-    void say(String person, String words) throws InterruptedException {
+    private static Line toLine(JsonNode json) {
+        var state = json.path("state").asText("");
+        // A bot that has restarted shows the card of a run again, and that is no new plan.
+        var kind = json.path("kind").asText("");
+        return new Line(
+                kind.equals("plan") && !state.equals("waiting") ? "card" : kind,
+                json.path("thread").asText(""),
+                json.path("plan").asText(""),
+                json.path("step").asInt(),
+                state,
+                json.path("text").asText(""),
+                json.path("steps").size(),
+                json.path("missing").asInt(),
+                json.path("remarks").valueStream().map(JsonNode::asText).toList());
+    }
+
+    /// Returns the thread of the answer. Words to a bot that has ended are lost, as they are in a terminal.
+    String say(String person, String words) throws InterruptedException {
         resume();
         try (var user = new ConnectedUser(bot.socket(), person)) {
             user.says(words);
-            var _ = user.hearAll().anyMatch(line -> line.startsWith("{\"heard\""));
+            return user.hearAll()
+                    .map(NightBot::parse)
+                    .filter(json -> json.has("heard"))
+                    .findFirst()
+                    .map(json -> json.path("heard").asText())
+                    .orElse("");
         } catch (UncheckedIOException e) {
             if (!isDiskFull()) {
                 throw e;
             }
+            return "";
         }
     }
 
@@ -118,7 +130,7 @@ final class NightBot implements AutoCloseable {
 
     private void resume() throws InterruptedException {
         if (isStartDue) {
-            listener.join(SOON.toMillis());
+            listener.join(Await.DEADLINE.toMillis());
             room.removeIf(Optional::isEmpty);
             bot.restart();
             listener = listen();
@@ -165,7 +177,7 @@ final class NightBot implements AutoCloseable {
     }
 
     private static void run(String... words) throws InterruptedException {
-        Program.run(Map.of(), SOON, words).requireSuccess();
+        Program.run(Map.of(), Await.DEADLINE, words).requireSuccess();
     }
 
     List<String> log() {

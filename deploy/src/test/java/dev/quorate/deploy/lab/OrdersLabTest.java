@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -14,10 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A run on real hosts is held up: by a person who says stop, and by the machine that tells the bot to end.
 @Tag("lab")
+@Tag("hosts")
 final class OrdersLabTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration END = Duration.ofMinutes(2);
-
     @TempDir
     private Path folder;
 
@@ -26,8 +24,6 @@ final class OrdersLabTest {
         Lab.renew();
     }
 
-    /// A regular build stops and resumes a run on real hosts in `SlackDecisionsLabTest`.
-    @Tag("patient")
     @Test
     void stop_pauses_between_two_steps_and_resume_goes_on_to_the_end() throws InterruptedException {
         var aftermath = new MembershipAudit();
@@ -58,13 +54,11 @@ final class OrdersLabTest {
         }
         // Its unit had been stopped before anybody asked, and is again as it was.
         Lab.heal();
-        Await.holds("three healthy voters", SOON, Etcd::isHealthy);
+        Await.until("three healthy voters", Etcd::isHealthy);
         assertThat(Etcd.idOf(2)).isEqualTo(old);
         assertThat(Lab.footprint()).isEqualTo(before);
     }
 
-    /// A regular build updates the package in the middle of a run, in `deploy/testbed/first-run`.
-    @Tag("patient")
     @Test
     void a_bot_that_is_told_to_end_parks_its_run_and_goes_on_when_it_is_back() throws InterruptedException {
         var aftermath = new MembershipAudit();
@@ -74,12 +68,12 @@ final class OrdersLabTest {
             try (var record = new RunRecord(bot.store());
                     var bob = bot.saying("bob", "approve " + plan)) {
                 var approved = record.progress().request().plan();
-                record.await("the removal", END, event -> KillPoint.REMOVE_INTENDED.is(event, approved));
-                assertThat(bot.terminate(SOON).code()).isZero();
+                record.await("the removal", event -> KillPoint.REMOVE_INTENDED.is(event, approved));
+                assertThat(bot.terminate().code()).isZero();
                 assertThat(record.events(RunEvent.Parked.class)).hasSize(1);
                 bot.restart();
-                assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
-                assertThat(bob.end(END).code()).isZero();
+                assertThat(record.end()).as("%s", record).isEqualTo(RunState.DONE);
+                assertThat(bob.end().code()).isZero();
             }
         }
         aftermath.isOneRemovalAndOneAdd();
@@ -92,11 +86,11 @@ final class OrdersLabTest {
                 var carol = new ConnectedUser(bot.socket(), "carol");
                 var bob = bot.saying("bob", "approve " + plan)) {
             var approved = record.progress().request().plan();
-            record.await("the fence", END, event -> KillPoint.FENCE_INTENDED.is(event, approved));
+            record.await("the fence", event -> KillPoint.FENCE_INTENDED.is(event, approved));
             carol.says("stop");
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.STOPPED);
+            assertThat(record.end()).as("%s", record).isEqualTo(RunState.STOPPED);
             assertThat(record.events(RunEvent.StopAsked.class)).hasSize(1);
-            assertThat(bob.end(SOON).code()).isEqualTo(4);
+            assertThat(bob.end().code()).isEqualTo(4);
         }
     }
 }

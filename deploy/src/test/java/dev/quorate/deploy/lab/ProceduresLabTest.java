@@ -12,11 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The three procedures on a cluster with a static list. `deploy/testbed/procedures` chooses release, flavor and TLS; a
-/// build
-/// takes the newest 3.6 as kubeadm installs it.
-@Tag("flavors")
-@Tag("built-etcd")
+/// The three procedures on a cluster with a static list. `deploy/testbed/procedures` chooses release, flavor and TLS.
+/// The default is the newest 3.6 as kubeadm installs it.
+@Tag("lab")
+@Tag("kubernetes")
 final class ProceduresLabTest {
     @AfterAll
     static void shut() throws InterruptedException {

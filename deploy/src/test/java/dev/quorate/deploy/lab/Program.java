@@ -1,5 +1,6 @@
 package dev.quorate.deploy.lab;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +49,11 @@ final class Program implements AutoCloseable {
         }
     }
 
-    /// Waits for its end.
+    /// Waits for its end. A program has several waits of its own, and one that expires should get to say so.
+    Ended end() throws InterruptedException {
+        return end(Await.DEADLINE.multipliedBy(2));
+    }
+
     Ended end(Duration within) throws InterruptedException {
         if (!process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS)) {
             var left = new Ended(call, -1, lines(out), lines(err));
@@ -69,13 +74,8 @@ final class Program implements AutoCloseable {
 
     /// Makes the kernel refuse the program's writes beyond this offset of any file.
     void mayWriteUpTo(long bytes) throws InterruptedException {
-        var limited = run(
-                Map.of(),
-                Duration.ofSeconds(10),
-                "prlimit",
-                "--pid",
-                String.valueOf(process.pid()),
-                "--fsize=" + bytes);
+        var limited =
+                run(Map.of(), Await.DEADLINE, "prlimit", "--pid", String.valueOf(process.pid()), "--fsize=" + bytes);
         if (limited.code() != 0) {
             throw new AssertionError(limited.toString());
         }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A cluster that has lost its quorum comes back, with what was written before.
+@Tag("lab")
 @Tag("flavors")
 final class RecoverClusterLabTest {
     @AfterAll
@@ -25,8 +26,6 @@ final class RecoverClusterLabTest {
                 Kind.of("etcd-member", "trixie"));
     }
 
-    /// A regular build recovers in the next story, in [ProceduresLabTest] and in the short proof.
-    @Tag("patient")
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
     void one_survivor_of_three_dead_members_becomes_a_cluster_of_three(Kind kind) throws InterruptedException {

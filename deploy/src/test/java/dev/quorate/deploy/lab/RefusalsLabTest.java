@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests refusals on real hosts: exit code 1, one message that says what is wrong, and no change in etcd or on a host.
 @Tag("lab")
+@Tag("hosts")
 final class RefusalsLabTest {
     private static final String ASK = "replace member 10.0.1.2 because it is down";
 
@@ -40,6 +42,7 @@ final class RefusalsLabTest {
     @AfterEach
     void nothingHasChanged() throws InterruptedException {
         Lab.heal();
+        Await.until("three healthy voters", Etcd::isHealthy);
         assertThat(Lab.footprint()).isEqualTo(before);
     }
 

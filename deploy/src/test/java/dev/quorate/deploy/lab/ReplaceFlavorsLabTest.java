@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests `replace member` on every kind of host. A regular build has each flavor, both releases, and TLS.
+/// Tests `replace member` on every kind of host.
+@Tag("lab")
 @Tag("flavors")
 final class ReplaceFlavorsLabTest {
     @AfterAll
@@ -18,11 +19,9 @@ final class ReplaceFlavorsLabTest {
     }
 
     static Stream<Kind> kinds() {
-        return Stream.of(Kind.of("etcd-member", "bookworm").withTls(), Kind.of("etcd", "trixie"));
-    }
-
-    static Stream<Kind> kindsOfOtherStories() {
         return Stream.of(
+                Kind.of("etcd-member", "bookworm").withTls(),
+                Kind.of("etcd", "trixie"),
                 Kind.of("etcd2", "trixie").withTls(),
                 Kind.of("etcd-member", "trixie"),
                 Kind.of("etcd", "bookworm").withTls(),
@@ -40,14 +39,6 @@ final class ReplaceFlavorsLabTest {
         try (var fixture = LabFixture.on(kind, 3)) {
             replacesTheSecond(fixture);
         }
-    }
-
-    /// Runs the same test on the kinds of host that a regular build covers in other stories.
-    @Tag("patient")
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("kindsOfOtherStories")
-    void a_wiped_member_is_replaced_there_too(Kind kind) throws InterruptedException, IOException {
-        a_wiped_member_is_replaced_while_a_client_counts(kind);
     }
 
     /// All disks are lost. Only the snapshot remains that every plan saves before it changes anything.

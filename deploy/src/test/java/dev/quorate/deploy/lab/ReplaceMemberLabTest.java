@@ -3,8 +3,8 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The story of the README on real hosts, asked and approved by two people at the chat's own client.
 @Tag("lab")
+@Tag("hosts")
 final class ReplaceMemberLabTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
-
     @TempDir
     private Path folder;
 
@@ -89,7 +88,7 @@ final class ReplaceMemberLabTest {
         try (var record = new RunRecord(bot.store());
                 var show = LabBot.quorate("record", "show", plan, "--config", bot.config(), "--json")) {
             var steps = record.progress().steps();
-            var told = show.end(SOON);
+            var told = show.end();
             assertThat(told.code()).as("%s", told).isZero();
             assertThat(told.json("step")
                             .filter(line -> line.path("event").asText().equals("Verified"))
@@ -103,8 +102,8 @@ final class ReplaceMemberLabTest {
         }
     }
 
-    private String hasOneNewVoter() throws InterruptedException {
-        Await.holds("three healthy voters", SOON, Etcd::isHealthy);
+    private String hasOneNewVoter() {
+        Await.until("three healthy voters", Etcd::isHealthy);
         var fresh = Etcd.idOf(2);
         assertThat(fresh).isNotEqualTo(old);
         assertThat(Etcd.members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
@@ -126,7 +125,7 @@ final class ReplaceMemberLabTest {
 
     private static void comesBackByItsLog(String fresh) throws InterruptedException {
         Lab.hurt(2, "reboot");
-        Await.holds("three healthy voters after a reboot", SOON, Etcd::isHealthy);
+        Await.until("three healthy voters after a reboot", Etcd::isHealthy);
         assertThat(Etcd.idOf(2)).isEqualTo(fresh);
         assertThat(new HashSet<>(Lab.on(2, "sudo journalctl --boot --unit etcd2 --output cat --no-pager")
                         .out()))

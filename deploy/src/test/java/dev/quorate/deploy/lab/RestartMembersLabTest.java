@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -13,12 +14,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `restart members` on real hosts. `RestartMembersTest` has each of these troubles alone, and the upgrade.
-@Tag("flavors")
+@Tag("lab")
+@Tag("maintenance")
 final class RestartMembersLabTest {
     private static final Kind KIND = Kind.of("kubespray", "trixie").withTls();
-    private static final Duration SOON = Duration.ofSeconds(90);
     /// A run waits five minutes for a member to come back.
-    private static final Duration HALT = Duration.ofMinutes(7);
+    private static final Duration HALT = Duration.ofMinutes(5).plus(Await.DEADLINE);
     private static final String DROP_INS = "/etc/systemd/system/etcd.service.d";
     private static final String KEY = "etc/ssl/etcd/etcd.key";
 
@@ -39,8 +40,7 @@ final class RestartMembersLabTest {
         try (var bot = LabBot.ofTheLab();
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
             // The bot's connections outlive the key.
-            Await.holds(
-                    "a healthy cluster", SOON, () -> bot.says("alice", "health").code() == 0);
+            Await.until("a healthy cluster", () -> bot.says("alice", "health").code() == 0);
             var key = Files.readAllBytes(Lab.file(second, KEY));
             Files.write(Lab.file(second, KEY), Files.readAllBytes(Lab.file(first, KEY)));
             assertThat(bot.says("alice", "restart members").only("refusal").toString())
@@ -53,15 +53,15 @@ final class RestartMembersLabTest {
 
             var plan = asked(bot);
             bot.says("bob", "approve " + plan, "--no-wait");
-            Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
+            Await.until("a stop of the first", () -> !etcd.isHealthy(first));
             bot.kill();
             Lab.on(
                     second,
                     "sudo fallocate -l $(($(df -B1 --output=avail /var/lib/etcd | tail -1) - 90000000)) /var/log/big");
             bot.restart();
-            Await.holds(
+            Await.untilAfter(
+                    Duration.ofMinutes(2),
                     "a halt",
-                    SOON.multipliedBy(3),
                     () -> bot.says("alice", "status").text().contains("I did not stop 10.0.1." + second));
             assertThat(start(second)).isEqualTo(before.get(second - 1));
 
@@ -77,7 +77,6 @@ final class RestartMembersLabTest {
     }
 
     @Test
-    @Tag("patient")
     void a_member_that_is_killed_while_another_is_stopped_costs_the_quorum_only_until_that_one_is_back()
             throws InterruptedException, IOException {
         var etcd = booted();
@@ -88,20 +87,21 @@ final class RestartMembersLabTest {
 
         try (var bot = LabBot.ofTheLab();
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
-            // A slow stop leaves the time to kill the leader before the run goes on.
+            // The stop lasts until the leader is killed.
             Lab.on(
                     first,
-                    "sudo mkdir -p " + DROP_INS + " && printf '[Service]\\nExecStopPost=/bin/sleep 8\\n' | sudo tee "
+                    "sudo mkdir -p " + DROP_INS + " && printf '[Service]\\nExecStopPost=/bin/sh -c"
+                            + " \"until [ -e /run/go ]; do sleep 0.1; done\"\\n' | sudo tee "
                             + DROP_INS + "/slow.conf && sudo systemctl daemon-reload");
             var plan = asked(bot);
-            try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
+            try (var run = bot.saying("bob", "approve " + plan, "--timeout", String.valueOf(HALT.toSeconds()))) {
                 Lab.on(first, "until [ $(systemctl show --value -p MainPID etcd) = 0 ]; do sleep 0.1; done");
                 Lab.hurt(leader, "kill");
+                Lab.on(first, "sudo touch /run/go");
 
-                Await.holds("the quorum", SOON, () -> etcd.isHealthy(first) && etcd.isHealthy(second));
-                Await.holds(
+                Await.until("the quorum", () -> etcd.isHealthy(first) && etcd.isHealthy(second));
+                Await.until(
                         "a run that waits",
-                        SOON,
                         () -> bot.says("alice", "status").text().contains("for 10.0.1." + leader + " to come back"));
                 assertThat(start(second)).isEqualTo(before);
 
@@ -115,7 +115,6 @@ final class RestartMembersLabTest {
     }
 
     @Test
-    @Tag("patient")
     void a_member_that_is_killed_before_it_has_caught_up_is_the_last_one_stopped()
             throws InterruptedException, IOException {
         var etcd = booted();
@@ -126,10 +125,9 @@ final class RestartMembersLabTest {
         try (var bot = LabBot.ofTheLab();
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
             var plan = asked(bot);
-            try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
-                Await.holds(
+            try (var run = bot.saying("bob", "approve " + plan, "--timeout", String.valueOf(HALT.toSeconds()))) {
+                Await.until(
                         "a new start of the first",
-                        SOON,
                         () -> !List.of("", before.getFirst()).contains(start(first)));
                 Lab.hurt(first, "kill");
 
@@ -161,7 +159,7 @@ final class RestartMembersLabTest {
     }
 
     private static String asked(LabBot bot) throws InterruptedException {
-        Await.holds("a healthy cluster", SOON, () -> bot.says("alice", "health").code() == 0);
+        Await.until("a healthy cluster", () -> bot.says("alice", "health").code() == 0);
         return bot.asked("restart members because it is a drill");
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.record.RunHistory;
 import dev.quorate.journal.SqlJournal;
 import dev.quorate.journal.SqliteJournal;
@@ -41,18 +42,22 @@ final class RunRecord implements AutoCloseable {
     }
 
     /// Waits until the run has such an event, and returns the first one.
-    Entry await(String what, Duration within, Predicate<RunEvent> wanted) throws InterruptedException {
-        return Await.found(
+    Entry await(String what, Predicate<RunEvent> wanted) {
+        return Await.moment(
                 what + ", after " + entries().size() + " events",
-                within,
                 () -> entries().stream()
                         .filter(entry -> wanted.test(entry.event()))
                         .findFirst());
     }
 
     /// Waits until the run is over, stopped, or needs a person.
-    RunState end(Duration within) throws InterruptedException {
-        Await.holds("the end of the run", within, () -> {
+    RunState end() {
+        return endAfter(Duration.ZERO);
+    }
+
+    /// For a run that first lets a timeout of this length expire.
+    RunState endAfter(Duration timeout) {
+        Await.untilAfter(timeout, "the end of the run", () -> {
             var state = progress().state();
             return state.over() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED;
         });

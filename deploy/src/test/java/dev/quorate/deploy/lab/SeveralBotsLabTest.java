@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,13 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Two real `quorate serve` on one PostgreSQL, real hosts and a real etcd. The leader is held up in the middle of a
 /// replacement. `-Dpauses=20 -Dpauses.from=1` plays that many schedules.
 @Tag("lab")
+@Tag("store")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SeveralBotsLabTest {
     private static final int SCHEDULES = Integer.getInteger("pauses", 1);
     /// The default schedule: the leader is frozen long enough that the other bot leads when it wakes.
     private static final long FIRST = Long.getLong("pauses.from", 12);
-    /// A bot that wakes after its lease has ended notices at its next heartbeat or write.
-    private static final Duration SOON = Duration.ofSeconds(60);
 
     private final List<String> rows = new ArrayList<>();
 
@@ -70,11 +70,9 @@ final class SeveralBotsLabTest {
         nothingWasSetAsideTwice();
     }
 
-    private static void oneLeadsAgain(List<CompetingBot> bots) throws InterruptedException {
-        Await.holds(
-                "one leader",
-                SOON,
-                () -> bots.stream().filter(CompetingBot::leads).count() == 1);
+    private static void oneLeadsAgain(List<CompetingBot> bots) {
+        Await.until(
+                "one leader", () -> bots.stream().filter(CompetingBot::leads).count() == 1);
     }
 
     /// Checks that each bot verifies the record successfully.

@@ -2,6 +2,7 @@ package dev.quorate.deploy.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the other decisions on a Slack card, on real hosts: deny, stop, resume, abort, and a typed approval for a
 /// lost cluster. Everything is delivered twice.
 @Tag("lab")
+@Tag("chats")
 final class SlackDecisionsLabTest {
     @TempDir
     private Path folder;
@@ -32,11 +34,11 @@ final class SlackDecisionsLabTest {
             var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk is gone");
             room.clicks(SlackRoom.BOB, card, "approve");
             room.clicks(SlackRoom.CAROL, card, "stop");
-            room.reads(card, "Stopped:", SlackRoom.SOON);
+            room.reads(card, "Stopped:");
             room.clicks(SlackRoom.CAROL, card, "resume");
-            room.reads(card, "Done:", SlackRoom.RUN);
-            room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Result:", SlackRoom.RUN);
+            room.reads(card, "Done:");
+            room.reads(card, ".png]");
+            room.reads(card, "Result:");
             assertThat(room.thread(card))
                     .containsSubsequence(
                             "approved by bob",
@@ -49,8 +51,7 @@ final class SlackDecisionsLabTest {
             room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
-        assertThat(Etcd.isHealthy()).isTrue();
-        assertThat(Etcd.members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
+        Etcd.endsWithout(old);
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
@@ -58,9 +59,8 @@ final class SlackDecisionsLabTest {
         var before = Etcd.members(1);
         var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk is gone");
         room.fillsIn(SlackRoom.BOB, card, "deny", Map.of("reason", "first save\nwhat is left of the disk"));
-        room.reads(card, "bob denied", SlackRoom.SOON);
-        Await.holds(
-                "a card without buttons", SlackRoom.SOON, () -> !room.card(card).contains("action_id"));
+        room.reads(card, "bob denied");
+        Await.until("a card without buttons", () -> !room.card(card).contains("action_id"));
         assertThat(room.card(card)).contains("Denied");
         assertThat(room.thread(card)).contains("bob denied it: first save what is left of the disk");
         assertThat(Etcd.members(1)).isEqualTo(before);
@@ -76,13 +76,13 @@ final class SlackDecisionsLabTest {
             Lab.on(
                     2,
                     "sudo systemd-run --quiet --unit=holder --working-directory=/var/lib/etcd2/member /var/tmp/etcd"
-                            + " 600");
+                            + " infinity");
             room.clicks(SlackRoom.BOB, card, "approve");
-            room.reads(card, "Needs a person:", SlackRoom.RUN);
+            room.reads(card, "Needs a person:");
             room.clicks(SlackRoom.ALICE, card, "abort");
-            room.reads(card, "Aborted:", SlackRoom.RUN);
-            room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Result:", SlackRoom.RUN);
+            room.reads(card, "Aborted:");
+            room.reads(card, ".png]");
+            room.reads(card, "Result:");
             assertThat(room.thread(card))
                     .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice said", "Aborted:");
             room.cardEnds(card, "Aborted");
@@ -93,8 +93,6 @@ final class SlackDecisionsLabTest {
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
-    /// A regular build has both halves: the form on the simulated cluster, and the recovery on real hosts.
-    @Tag("patient")
     @Test
     void a_lost_cluster_is_recovered_by_two_who_typed_its_name_and_why() throws Exception {
         try (var room = SlackRoom.in(folder, "slack-recover.txt")) {
@@ -106,18 +104,18 @@ final class SlackDecisionsLabTest {
             room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("reason", why, "cluster", "prod"));
             room.isTold(SlackRoom.BOB, "is for lab, not for prod");
             room.fillsIn(SlackRoom.BOB, card, "approve-in-words", Map.of("reason", why, "cluster", "lab"));
-            room.reads(card, "bob approved", SlackRoom.SOON);
+            room.reads(card, "bob approved");
             room.fillsIn(SlackRoom.CAROL, card, "approve-in-words", Map.of("reason", "I agree", "cluster", "lab"));
-            room.reads(card, "Done:", SlackRoom.RUN);
-            room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Result:", SlackRoom.RUN);
+            room.reads(card, "Done:");
+            room.reads(card, ".png]");
+            room.reads(card, "Result:");
             assertThat(room.thread(card))
                     .containsSubsequence("bob approved", "approved by bob, carol", "Done:")
                     .contains(why);
             room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
-        Await.holds("three healthy voters", SlackRoom.SOON, Etcd::isHealthy);
+        Await.until("three healthy voters", Etcd::isHealthy);
         assertThat(Lab.get("story")).endsWith("written before");
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The story of the README in Slack, with a real bot and real hosts. The fake Slack records whatever the real one
 /// forbids, delivers everything twice and breaks its sockets in the middle of the run.
 @Tag("lab")
+@Tag("chats")
 final class SlackLabTest {
     @TempDir
     private Path folder;
@@ -21,6 +22,7 @@ final class SlackLabTest {
         Lab.put("story", "written before");
     }
 
+    @Tag("smoke")
     @Test
     void a_wiped_member_is_replaced_from_a_channel() throws Exception {
         var old = Etcd.idOf(2);
@@ -32,8 +34,7 @@ final class SlackLabTest {
             replaces(room);
             assertThat(room.slack().violations()).isEmpty();
         }
-        assertThat(Etcd.isHealthy()).isTrue();
-        assertThat(Etcd.members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
+        Etcd.endsWithout(old);
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
@@ -44,11 +45,11 @@ final class SlackLabTest {
         room.clicks(SlackRoom.CAROL, card, "approve");
         room.isTold(SlackRoom.CAROL, "guest");
         room.clicks(SlackRoom.BOB, card, "approve");
-        room.reads(card, "approved by bob", SlackRoom.SOON);
+        room.reads(card, "approved by bob");
         room.slack().cutSockets();
-        room.reads(card, "Done:", SlackRoom.RUN);
-        room.reads(card, ".png]", SlackRoom.RUN);
-        room.reads(card, "Result:", SlackRoom.RUN);
+        room.reads(card, "Done:");
+        room.reads(card, ".png]");
+        room.reads(card, "Result:");
         room.cardEnds(card, "Done");
         assertThat(room.thread(card))
                 .containsSubsequence("Running: approved by bob", "Verified: step 3 of", "Verified: step 10 of", "Done:")
@@ -60,7 +61,7 @@ final class SlackLabTest {
     private void isFoundGood() throws InterruptedException {
         try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
-            assertThat(check.end(SlackRoom.SOON).text())
+            assertThat(check.end().text())
                     .contains(
                             "slack: app token: Socket Mode may be used",
                             "slack: scopes: all 10 that are needed are granted",

@@ -3,11 +3,11 @@ package dev.quorate.deploy.lab;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +20,6 @@ final class SlackRoom implements AutoCloseable {
     static final String BOB = "U024BE7LJ";
     static final String CAROL = "U024BE7LG";
 
-    static final Duration SOON = Duration.ofSeconds(60);
-    static final Duration RUN = Duration.ofSeconds(90);
-
     private final FakeSlack slack;
     private final Path transcript;
     private final LabBot bot;
@@ -34,7 +31,7 @@ final class SlackRoom implements AutoCloseable {
         List.of(ALICE, BOB, CAROL).forEach(slack::person);
         slack.faults().doubled(true);
         bot = LabBot.in(folder, configuration(folder, slack));
-        Await.holds("a socket", SOON, () -> slack.openSockets() > 0);
+        Await.until("a socket", () -> slack.openSockets() > 0);
     }
 
     /// - `folder`: for the bot's configuration and store; `transcript`: the name of the file with what was written
@@ -55,9 +52,8 @@ final class SlackRoom implements AutoCloseable {
     /// Asks at the top level, and returns the ts of the card that then waits for approval.
     String asks(String who, String words) throws InterruptedException {
         slack.person(who).mentions(ID, words);
-        return Await.found(
+        return Await.value(
                         "a card",
-                        SOON,
                         () -> slack.messages(ID).stream()
                                 .filter(message -> message.toString().contains("\"action_id\":\"approve"))
                                 .findFirst())
@@ -67,7 +63,9 @@ final class SlackRoom implements AutoCloseable {
 
     /// Clicks the button as soon as the card shows it.
     void clicks(String who, String card, String button) throws InterruptedException {
-        Await.catches("a button " + button, SOON, () -> card(card).contains("\"action_id\":\"" + button + "\""));
+        var _ = Await.moment(
+                "a button " + button,
+                () -> Optional.of(card(card)).filter(shown -> shown.contains("\"action_id\":\"" + button + "\"")));
         slack.person(who).clicks(ID, card, button);
     }
 
@@ -75,25 +73,23 @@ final class SlackRoom implements AutoCloseable {
     void fillsIn(String who, String card, String button, Map<String, String> words) throws InterruptedException {
         var before = slack.lastView().map(SlackRoom::id);
         clicks(who, card, button);
-        var form = Await.found(
+        var form = Await.value(
                 "a form",
-                SOON,
                 () -> slack.lastView().filter(view -> !Optional.of(id(view)).equals(before)));
         slack.person(who).submits(form, words).awaitAnswer();
     }
 
-    void reads(String card, String words, Duration within) throws InterruptedException {
+    void reads(String card, String words) {
         try {
-            Await.holds("`" + words + "`", within, () -> thread(card).contains(words));
+            Await.until("`" + words + "`", () -> thread(card).contains(words));
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\n" + thread(card), e);
         }
     }
 
-    void isTold(String who, String words) throws InterruptedException {
-        Await.holds(
+    void isTold(String who, String words) {
+        Await.until(
                 who + " is told `" + words + "`",
-                SOON,
                 () -> slack.whispers(ID).stream()
                         .anyMatch(whisper -> whisper.get("user").getAsString().equals(who)
                                 && whisper.get("text").getAsString().contains(words)));
@@ -149,10 +145,9 @@ final class SlackRoom implements AutoCloseable {
     }
 
     /// Edits are paced separately, so a card may lag behind its thread.
-    void cardEnds(String card, String state) throws InterruptedException {
-        Await.holds(
+    void cardEnds(String card, String state) {
+        Await.until(
                 "a card without buttons",
-                SOON,
                 () -> card(card).contains(state) && !card(card).contains("action_id"));
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.time.Duration;
@@ -24,9 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /// The host port on node 3 of the lab: real sshd, real sudo, real systemd, real etcd. Needs root.
 @Tag("lab")
+@Tag("hosts")
 final class SshHostsLabTest extends HostContract {
-    private static final Duration SHORT = Duration.ofSeconds(5);
-
     private static final SshHosts HOSTS = new SshHosts(
             new SshSettings("core", Lab.STATE.resolve("id_ed25519"), Lab.STATE.resolve("known_hosts"), 22, Map.of()),
             new WallClock());
@@ -124,7 +124,7 @@ final class SshHostsLabTest extends HostContract {
     /// Measured against the least that a command there costs, so that a busy machine is no reason to fail.
     @Test
     void a_warm_look_costs_no_more_than_a_few_commands() {
-        HOSTS.look(host(), Optional.empty(), SHORT);
+        HOSTS.look(host(), Optional.empty(), Await.DEADLINE);
         var least = quickest(() -> act(new Action.RemoveDropIn(host(), unit(), dropIn())));
         var look = quickest(() -> assertThat(look()).isInstanceOf(HostView.Reached.class));
         assertThat(look).isLessThan(least.multipliedBy(4));

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.io.IOException;
@@ -28,11 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the newest OpenSSH and systemd do to a bot: Debian 13's, on one host.
 @Tag("lab")
+@Tag("hosts")
 final class SshdLabTest {
     private static final Address HOST = new Address("10.0.1.1");
     private static final String UNIT = "etcd2.service";
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final Duration LONG = Duration.ofMinutes(1);
 
     @TempDir
     private Path folder;
@@ -91,7 +91,7 @@ final class SshdLabTest {
         var known = HOST + " " + key("ed25519");
         try (var hosts = hosts(wrong, known)) {
             for (var looks = 0; looks < 50; looks++) {
-                assertThat(obstacle(hosts.look(HOST, Optional.empty(), DEADLINE)))
+                assertThat(obstacle(hosts.look(HOST, Optional.empty(), Await.DEADLINE)))
                         .isEqualTo(Obstacle.LOGIN);
             }
         }
@@ -106,10 +106,11 @@ final class SshdLabTest {
                                 .isEqualTo("its sshd blocks our address for a while, after failed logins"
                                         + " (PerSourcePenalties)"));
         try (var hosts = hosts(rightKey(), known)) {
-            Await.holds(
+            // The penalty lasts up to a minute.
+            Await.untilAfter(
+                    Duration.ofMinutes(1),
                     "a host that lets us in again",
-                    Duration.ofMinutes(3),
-                    () -> hosts.look(HOST, Optional.empty(), DEADLINE) instanceof HostView.Reached);
+                    () -> hosts.look(HOST, Optional.empty(), Await.DEADLINE) instanceof HostView.Reached);
         }
     }
 
@@ -124,11 +125,11 @@ final class SshdLabTest {
                         + " sudo systemctl start etcd2 || break; done; ! systemctl is-active etcd2");
         try (var hosts = hosts(rightKey(), HOST + " " + key("ed25519"))) {
             var peer = Url.parse("http://" + HOST + ":2380").orElseThrow();
-            assertThat(hosts.act(new Action.Start(HOST, UNIT, peer), DEADLINE)).isInstanceOf(Outcome.Done.class);
-            Await.holds(
+            assertThat(hosts.act(new Action.Start(HOST, UNIT, peer), Await.DEADLINE))
+                    .isInstanceOf(Outcome.Done.class);
+            Await.until(
                     "a running etcd",
-                    LONG,
-                    () -> hosts.look(HOST, Optional.empty(), DEADLINE)
+                    () -> hosts.look(HOST, Optional.empty(), Await.DEADLINE)
                             .unit()
                             .filter(HostView.UnitFacts::running)
                             .isPresent());
@@ -144,7 +145,7 @@ final class SshdLabTest {
 
     private HostView look(Path userKey, String known) throws IOException {
         try (var hosts = hosts(userKey, known)) {
-            return hosts.look(HOST, Optional.empty(), DEADLINE);
+            return hosts.look(HOST, Optional.empty(), Await.DEADLINE);
         }
     }
 
@@ -163,7 +164,7 @@ final class SshdLabTest {
 
     private static void keygen(String... words) throws InterruptedException {
         var call = Stream.concat(Stream.of("ssh-keygen"), Stream.of(words)).toArray(String[]::new);
-        assertThat(Program.run(Map.of(), DEADLINE, call).code()).isZero();
+        assertThat(Program.run(Map.of(), Await.DEADLINE, call).code()).isZero();
     }
 
     private static String key(String type) throws IOException {

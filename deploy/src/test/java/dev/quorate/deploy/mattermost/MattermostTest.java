@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.mattermost.Directory;
 import dev.quorate.chat.mattermost.MattermostChat;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.page.LinkCounter;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class MattermostTest {
         scene.catchUp();
         scene.connect(chat);
         chat.start(scene.engine());
-        Waiting.until("a socket", server::isConnected);
+        Await.until("a socket", server::isConnected);
     }
 
     @AfterEach
@@ -68,7 +68,7 @@ class MattermostTest {
         server.cutSockets();
         server.says("bob", "ops", card(), approval());
         awaitTold("**Done: replace member");
-        Waiting.until(
+        Await.until(
                 "everything told",
                 () -> scene.store().outbox().waiting("mattermost", 0, 1).isEmpty());
         assertThat(server.files).doesNotHaveDuplicates();
@@ -169,6 +169,6 @@ class MattermostTest {
     }
 
     private void awaitTold(String words) {
-        Waiting.until(words, () -> server.told().stream().anyMatch(text -> text.contains(words)));
+        Await.until(words, () -> server.told().stream().anyMatch(text -> text.contains(words)));
     }
 }

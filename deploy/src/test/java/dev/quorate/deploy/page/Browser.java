@@ -2,7 +2,7 @@ package dev.quorate.deploy.page;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,7 +10,6 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -25,14 +24,12 @@ import java.util.stream.Stream;
 
 /// A headless Chromium, driven over its DevTools protocol. It resolves no name, so it reaches only loopback's address.
 final class Browser implements WebSocket.Listener, AutoCloseable {
-
     record Screen(String name, int width, int height) {
         static final Screen PHONE = new Screen("phone", 360, 740);
         static final Screen DESK = new Screen("desk", 1280, 800);
     }
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration SOON = Duration.ofSeconds(90);
 
     /// What the browser has objected to, such as a breach of the content security policy.
     final List<String> complaints = new CopyOnWriteArrayList<>();
@@ -75,12 +72,12 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
                 .start();
         try {
             var ready = profile.resolve("DevToolsActivePort");
-            Waiting.until("Chromium", SOON, () -> ready.toFile().length() > 40);
+            Await.until("Chromium", () -> ready.toFile().length() > 40);
             socket = HttpClient.newBuilder()
                     .proxy(HttpClient.Builder.NO_PROXY)
                     .build()
                     .newWebSocketBuilder()
-                    .connectTimeout(SOON)
+                    .connectTimeout(Await.DEADLINE)
                     .buildAsync(URI.create("ws://127.0.0.1:" + String.join("", Files.readAllLines(ready))), this)
                     .join();
             var tab = call("Target.createTarget", Map.of("url", "about:blank"))
@@ -137,9 +134,8 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
 
     /// Waits until the script gives true. A page that is just refreshing fails it, which counts as "not yet".
     void await(String script) {
-        Waiting.until(
+        Await.until(
                 script,
-                SOON,
                 () -> send("Runtime.evaluate", Map.of("expression", script, "returnByValue", true))
                         .at("/result/result/value")
                         .asBoolean());
@@ -167,7 +163,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     void loading(Runnable cause) {
         var before = loads.get();
         cause.run();
-        Waiting.until("a page", SOON, () -> loads.get() > before);
+        Await.until("a page", () -> loads.get() > before);
     }
 
     private void press(String key, int code, String text) {
@@ -191,7 +187,7 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         call.set("params", JSON.valueToTree(parameters));
         socket.sendText((session.isEmpty() ? call : call.put("sessionId", session)).toString(), true)
                 .join();
-        Waiting.until("an answer to " + method, SOON, () -> answers.containsKey(id));
+        Await.until("an answer to " + method, () -> answers.containsKey(id));
         return Objects.requireNonNull(answers.remove(id));
     }
 
@@ -228,9 +224,8 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         var all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList();
         all.forEach(ProcessHandle::destroyForcibly);
-        Waiting.until(
+        Await.until(
                 "the end of Chromium",
-                SOON,
                 () -> all.stream()
                         .noneMatch(one -> one.isAlive() && one.info().command().isPresent()));
     }

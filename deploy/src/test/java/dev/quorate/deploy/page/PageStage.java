@@ -1,6 +1,5 @@
 package dev.quorate.deploy.page;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
@@ -33,6 +32,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Board;
 import dev.quorate.core.watch.ClusterView;
 import dev.quorate.core.watch.WatchSettings;
@@ -66,14 +66,11 @@ import java.util.stream.Stream;
 
 /// The page on loopback, over an engine with simulated clusters. A test says what the board shows.
 final class PageStage implements Board, AutoCloseable {
-
     static final String OPS = "console:ops";
     static final String LAB = "console:lab";
 
     /// A secret of the bot's own.
     static final String SECRET = "marmalade-on-toast";
-
-    private static final Duration SOON = Duration.ofSeconds(60);
 
     final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T03:04:00Z"));
     final Store store = new MemoryJournal().store();
@@ -238,7 +235,7 @@ final class PageStage implements Board, AutoCloseable {
 
     void await(BooleanSupplier sign) {
         try {
-            Waiting.until("the engine", SOON, sign);
+            Await.until("the engine", sign::getAsBoolean);
         } catch (AssertionError e) {
             throw new AssertionError(String.join("\n", chat.transcript()), e);
         }

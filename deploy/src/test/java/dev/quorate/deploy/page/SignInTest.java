@@ -4,6 +4,7 @@ import static dev.quorate.deploy.page.PageStage.LAB;
 import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import dev.quorate.http.page.ProxyLogin;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class SignInTest {
-
     private final PageStage stage = new PageStage(Map.of("prod", OPS, "hidden", LAB));
     private final Visitor visitor = new Visitor(stage.base());
 
@@ -215,7 +215,7 @@ final class SignInTest {
         stage.configure(PageStage.people("alice"), proxy("127.0.0.1", Map.of()));
         try (var socket = new Socket(
                 InetAddress.getLoopbackAddress(), URI.create(stage.base()).getPort())) {
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout((int) Await.DEADLINE.toMillis());
             socket.getOutputStream()
                     .write("GET / HTTP/1.1\r\nHost: scraped.example\r\nX-User: alice\r\n\r\n"
                             .getBytes(StandardCharsets.UTF_8));

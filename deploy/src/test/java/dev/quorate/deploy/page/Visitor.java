@@ -1,17 +1,16 @@
 package dev.quorate.deploy.page;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /// An HTTP client that keeps cookies and follows no redirect.
 public final class Visitor {
-
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
@@ -44,7 +43,7 @@ public final class Visitor {
     }
 
     private HttpRequest.Builder request(String path, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create(base).resolve(path)).timeout(Duration.ofSeconds(60));
+        var request = HttpRequest.newBuilder(URI.create(base).resolve(path)).timeout(Await.DEADLINE);
         if (!cookies.isEmpty()) {
             request.header("Cookie", String.join("; ", cookies.values()));
         }

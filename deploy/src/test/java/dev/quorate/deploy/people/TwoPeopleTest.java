@@ -20,6 +20,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -32,8 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class TwoPeopleTest {
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Map<String, String> ROOMS = Map.of(
             "slack", "slack:C024BE91L",
@@ -102,7 +100,7 @@ final class TwoPeopleTest {
         var asker = ManyPeople.accounts().firstEntry();
         try (var engine = engine()) {
             says(engine, asker.getValue().getFirst(), "replace member 10.0.1.2 because its disk died");
-            await(() -> !journal.runs().isEmpty());
+            Await.until("a plan", () -> !journal.runs().isEmpty());
         }
         var request = Progress.of(journal.entries(journal.runs().getFirst())).request();
         var people = configuration().people();
@@ -120,11 +118,11 @@ final class TwoPeopleTest {
     private Map<Pair, Answer> round(Engine engine, Account asker, List<Account> voters) {
         var before = journal.runs().size();
         says(engine, asker, "replace member 10.0.1.2 because its disk died");
-        await(() -> journal.runs().size() > before);
+        Await.until("a plan", () -> journal.runs().size() > before);
         var run = journal.runs().getFirst();
         var plan = Progress.of(journal.entries(run)).request().plan().digest().hex();
         voters.forEach(voter -> says(engine, voter, "approve " + plan));
-        await(() -> journal.entries(run).size() == 1 + voters.size());
+        Await.until("an event for each vote", () -> journal.entries(run).size() == 1 + voters.size());
         var answers = answers(run, asker);
         clock.advance(LIFE_OF_A_PLAN.plusSeconds(1));
         engine.tick();
@@ -156,14 +154,6 @@ final class TwoPeopleTest {
     private static void says(Engine engine, Account account, String text) {
         var room = Objects.requireNonNull(ROOMS.get(account.chat()));
         engine.handle(new Incoming(account, new Place(room, "said by " + account.id()), text));
-    }
-
-    private static void await(BooleanSupplier isThere) {
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!isThere.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("in time").isLessThan(deadline);
-            LockSupport.parkNanos(200_000);
-        }
     }
 
     /// More approvals are needed than there are people, so that no vote begins a run and each is counted by itself.

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.postgres;
 
+import dev.quorate.core.testing.Await;
 import dev.quorate.journal.PostgresqlAddress;
 import dev.quorate.journal.PostgresqlJournal;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -62,7 +62,7 @@ public final class PostgresServer implements AutoCloseable {
                     .setServerConfig("listen_addresses", "127.0.0.1")
                     .setServerConfig("fsync", "on")
                     .setServerConfig("full_page_writes", "on")
-                    .setPGStartupWait(Duration.ofMinutes(1))
+                    .setPGStartupWait(Await.DEADLINE)
                     .start();
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL did not start; as root it needs unshare of util-linux", e);

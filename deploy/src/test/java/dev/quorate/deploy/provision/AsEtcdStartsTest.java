@@ -3,6 +3,8 @@ package dev.quorate.deploy.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
+import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.Sample;
 import dev.quorate.host.SettingsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,11 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// files. `-Dsettings.seeds=2000` tries more.
 @Tag("slow")
 @Tag("programs")
+@Tag("simulations")
 final class AsEtcdStartsTest {
     /// It prints what systemd's parser of `EnvironmentFile=` makes of a file, and needs no running systemd.
     private static final String GENERATOR =
@@ -34,12 +35,11 @@ final class AsEtcdStartsTest {
     private Path temporary;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("settings.seeds", 78));
+        return IntStream.range(0, Sample.size("settings.seeds", 13, 78));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Timeout(value = 2, unit = TimeUnit.MINUTES)
     void check_fails_exactly_when_etcd_refuses_to_start(int seed) throws IOException, InterruptedException {
         var pid = ProcessHandle.current().pid();
         var settings = new RandomSettings(seed, "127.77." + pid % 250 + "." + (1 + seed % 250));
@@ -126,7 +126,7 @@ final class AsEtcdStartsTest {
                             ? lines.subList(0, 3)
                             : lines.subList(Math.max(0, lines.size() - 3), lines.size()));
         } finally {
-            process.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
+            process.destroyForcibly().waitFor(Await.DEADLINE);
         }
     }
 
@@ -145,7 +145,7 @@ final class AsEtcdStartsTest {
                     .forEach(parts -> variables.put(
                             parts[0], parts[1].replaceFirst("^\"(.*)\"$", "$1").translateEscapes()));
         }
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.waitFor(Await.DEADLINE)).isTrue();
         return variables;
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A benchmark: `quorate record list` as a whole process, on 3,000 runs with plans of 30 steps. It needs a build.
 @Tag("long")
+@Tag("benchmarks")
 final class ListSpeedTest {
     private static final int RUNS = 3_000;
 

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -25,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// runs
 /// in this process, on its real store.
 final class BackInTimeTest {
-    private static final Duration SOON = Duration.ofSeconds(60);
     private static final String WENT_BACK = "My record has gone back in time.";
 
     @TempDir
@@ -85,7 +84,7 @@ final class BackInTimeTest {
 
     @AfterEach
     void stop() {
-        running.ifPresent(bot -> bot.stop(SOON));
+        running.ifPresent(bot -> bot.stop(Await.DEADLINE));
         running = Optional.empty();
     }
 
@@ -99,7 +98,7 @@ final class BackInTimeTest {
     }
 
     private String says(String who, String text) {
-        return quorate("chat", "--as", who, "--no-wait", "--timeout", "60", "-c", text)
+        return quorate("chat", "--as", who, "--no-wait", "--timeout=" + Await.DEADLINE.toSeconds(), "-c", text)
                 .text();
     }
 
@@ -241,7 +240,8 @@ final class BackInTimeTest {
         var backup = folder.resolve("backup.db").toString();
         try (var database = PostgresServer.in(folder)) {
             store = "store: " + database.url()
-                    + "\nstore-password-file: etcd-password\nstore-key-file: store-key\nstore-folder: state";
+                    + "\nstore-password-file: etcd-password\nstore-key-file: store-key\nstore-folder: state"
+                    + "\nstore-lease: 5m";
             var read = ConfigurationFile.read(config());
             String plan;
             try (var election = new LeaderElection((Store.Postgresql) read.store(), new SystemClock())) {

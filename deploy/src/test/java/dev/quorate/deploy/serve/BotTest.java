@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -21,7 +22,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,8 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The whole bot in this process, with a cluster whose only endpoint is dead.
 final class BotTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
-
     @TempDir
     Path temporary;
 
@@ -62,8 +60,8 @@ final class BotTest {
     private String chat(int exit, String... words) {
         var out = new ByteArrayOutputStream();
         var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-        var arguments =
-                new ArrayList<>(List.of("chat", "--config", folder.file().toString(), "--timeout", "20"));
+        var arguments = new ArrayList<>(
+                List.of("chat", "--config", folder.file().toString(), "--timeout=" + Await.DEADLINE.toSeconds()));
         arguments.addAll(List.of(words));
         assertThat(new Cli(stream, stream).run(arguments.toArray(String[]::new)))
                 .isEqualTo(exit);
@@ -75,14 +73,14 @@ final class BotTest {
         var bot = start();
         assertThat(chat(0, "-c", "help")).contains("replace member");
         assertThat(chat(1, "-c", "health")).contains("127.0.0.1:1 is down");
-        assertThat(bot.stop(SOON)).isTrue();
+        assertThat(bot.stop(Await.DEADLINE)).isTrue();
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }
 
     @Test
     void after_a_stop_the_store_and_the_socket_are_free_for_the_next() throws CannotListen {
-        assertThat(start().stop(SOON)).isTrue();
-        assertThat(start().stop(SOON)).isTrue();
+        assertThat(start().stop(Await.DEADLINE)).isTrue();
+        assertThat(start().stop(Await.DEADLINE)).isTrue();
     }
 
     @Test
@@ -91,7 +89,7 @@ final class BotTest {
                 ConfigurationFolder.CONSOLE_ONLY.replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}"));
         var bot = start();
         assertThat(chat(0, "--as", "alice", "-c", "whoami")).contains("alice");
-        assertThat(bot.stop(SOON)).isTrue();
+        assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
     @Test
@@ -104,7 +102,7 @@ final class BotTest {
                 .contains("unix:asmith")
                 .contains("alice.smith");
         assertThat(chat(0, "--as", "asmith", "-c", "whoami")).contains("alice.smith");
-        assertThat(bot.stop(SOON)).isTrue();
+        assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
     @Test
@@ -112,7 +110,7 @@ final class BotTest {
         var bot = start();
         assertThatThrownBy(this::start).isInstanceOf(JournalException.class).hasMessageContaining("another Quorate");
         assertThat(chat(0, "-c", "help")).contains("replace member");
-        assertThat(bot.stop(SOON)).isTrue();
+        assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
     @Test
@@ -120,6 +118,6 @@ final class BotTest {
         Files.writeString(temporary.resolve("chat.sock"), "in the way");
         assertThatThrownBy(this::start).isInstanceOf(CannotListen.class).hasMessageContaining("not a socket");
         Files.delete(temporary.resolve("chat.sock"));
-        assertThat(start().stop(SOON)).isTrue();
+        assertThat(start().stop(Await.DEADLINE)).isTrue();
     }
 }

@@ -14,19 +14,17 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.runbooks.Runbooks;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /// The engine with the people and rules of a configuration file, on a rehearsal cluster.
 final class ConfiguredBot implements AutoCloseable {
-    private static final Duration SOON = Duration.ofSeconds(20);
-
     final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
     private final MemoryJournal journal = new MemoryJournal();
@@ -74,7 +72,7 @@ final class ConfiguredBot implements AutoCloseable {
     Notice reply(String who, String text) throws InterruptedException {
         var place = new Place("console:ops", "t" + ++said);
         engine.handle(new Incoming(Account.of("unix", who), place, text));
-        chat.await(_ -> firstIn(place).isPresent(), SOON);
+        chat.await(_ -> firstIn(place).isPresent(), Await.DEADLINE);
         return firstIn(place).orElseThrow();
     }
 

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.config.Store;
@@ -39,7 +40,7 @@ final class FirstLookTest {
                 Bot.wired(configuration, store, _ -> new Access.Ports(etcd, new BreakingHosts(etcd), List.of()), clock);
         bot.start(() -> {});
         assertThat(Files.exists(folder.resolve("chat.sock"))).isTrue();
-        assertThat(bot.stop(Duration.ofSeconds(10))).isTrue();
+        assertThat(bot.stop(Await.DEADLINE)).isTrue();
     }
 
     private record BreakingHosts(HostPort hosts) implements ForwardingHosts {

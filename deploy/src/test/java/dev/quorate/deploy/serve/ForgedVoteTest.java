@@ -2,17 +2,16 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.PostgresqlJournal;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Somebody who owns the database of several bots votes by writing a row into it.
 @Tag("slow")
 final class ForgedVoteTest {
-    private static final Duration SOON = Duration.ofSeconds(90);
     private static final Choices SIGNED = new Choices("5m", "\"console:ops\"", "store-key-file: store-key");
 
     @TempDir
@@ -32,14 +30,14 @@ final class ForgedVoteTest {
         cluster.wipe(2);
         try (var database = PostgresServer.in(folder);
                 var bot = new ServedBot(folder.resolve("ada"), database, SIGNED, cluster, cluster)) {
-            Waiting.until("a leader", SOON, () -> bot.leadership() == 1);
+            Await.until("a leader", () -> bot.leadership() == 1);
             try (var record = database.reading()) {
                 bot.says("alice", "replace member 10.0.1.2 because its disk died");
-                Waiting.until("a plan", SOON, () -> !record.runs().isEmpty());
+                Await.until("a plan", () -> !record.runs().isEmpty());
                 write(database, "x1", newest(record).digest().brief());
                 write(database, "x2", newest(record).digest().brief());
-                Waiting.until("a word about it", SOON, () -> told(record) > 0);
-                bot.says("bob", "status").awaits("an answer", SOON, () -> told(record) > 0);
+                Await.until("a word about it", () -> told(record) > 0);
+                bot.says("bob", "status").awaits("an answer", () -> told(record) > 0);
                 assertThat(told(record)).isEqualTo(1);
                 assertThat(newest(record).state()).isEqualTo(RunState.WAITING);
                 assertThat(newest(record).votes()).isEmpty();

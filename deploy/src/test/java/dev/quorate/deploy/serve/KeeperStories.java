@@ -18,6 +18,7 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
 import dev.quorate.etcd.SnapshotDirectory;
@@ -67,7 +68,7 @@ abstract class KeeperStories {
         Files.createDirectories(home.resolve("second"));
         bot("store");
         // The first call loads gRPC, which on a busy machine takes longer than the schedule waits.
-        var _ = port.look(etcd.url(), Duration.ofMinutes(1));
+        var _ = port.look(etcd.url(), Await.DEADLINE);
     }
 
     @AfterEach

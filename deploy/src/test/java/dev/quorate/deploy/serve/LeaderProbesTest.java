@@ -2,13 +2,13 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.http.monitoring.Leader;
@@ -19,7 +19,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Probes and metrics of bots as `quorate serve` wires them, on real stores.
 @Tag("slow")
 final class LeaderProbesTest {
-
-    private static final Duration SOON = Duration.ofSeconds(90);
 
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());
 
@@ -87,9 +84,9 @@ final class LeaderProbesTest {
 
     private static void awaits(HttpClient client, int port, String path, String words) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(SOON)
+                .timeout(Await.DEADLINE)
                 .build();
-        Waiting.until(words + " at " + path, SOON, () -> {
+        Await.until(words + " at " + path, () -> {
             try {
                 return client.send(request, HttpResponse.BodyHandlers.ofString())
                         .body()

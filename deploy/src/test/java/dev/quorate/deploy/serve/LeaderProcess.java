@@ -1,11 +1,11 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
@@ -27,8 +27,6 @@ import java.util.concurrent.CountDownLatch;
 final class LeaderProcess implements AutoCloseable {
     static final String LEADS = "leads";
     static final String REMOVES = "removes";
-
-    private static final Duration SOON = Duration.ofSeconds(90);
 
     private final Process process;
     private final BufferedReader said;
@@ -64,7 +62,7 @@ final class LeaderProcess implements AutoCloseable {
         var ports = new Access.Ports(etcd, cluster, List.of());
         var choices = new Choices("10s", "\"console:ops\"", "");
         var bot = new ServedBot(ServedBot.folder(Path.of(arguments[0])), arguments[1], choices, _ -> ports);
-        Waiting.until("a bot that leads", SOON, () -> bot.leadership() == 1);
+        Await.until("a bot that leads", () -> bot.leadership() == 1);
         orders.println(LEADS);
         new CountDownLatch(1).await();
     }

@@ -83,7 +83,8 @@ final class LeadershipLoopTest {
                 .replace("127.0.0.1:1", "10.0.1.1:2379")
                 .replace(
                         "store: sqlite:quorate.db",
-                        "store: " + database.url() + "\nstore-password-file: etcd-password\nstore-folder: ."));
+                        "store: " + database.url()
+                                + "\nstore-password-file: etcd-password\nstore-folder: .\nstore-lease: 5m"));
         return ConfigurationFile.read(own.file());
     }
 

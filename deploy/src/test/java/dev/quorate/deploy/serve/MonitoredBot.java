@@ -13,6 +13,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Alerts;
 import dev.quorate.core.watch.Board;
 import dev.quorate.core.watch.ClusterView;
@@ -39,11 +40,8 @@ import java.util.function.UnaryOperator;
 
 /// A leading bot with a real listener and a rehearsal cluster. Its watch looks when the test lets time pass.
 final class MonitoredBot implements AutoCloseable {
-
     static final String ALERTS_TOKEN = "token-of-alertmanager";
     static final String METRICS_TOKEN = "token-of-prometheus";
-
-    private static final Duration SOON = Duration.ofSeconds(30);
 
     final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:00:00Z"));
     final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
@@ -109,7 +107,7 @@ final class MonitoredBot implements AutoCloseable {
     /// Returns the id of the plan.
     String asks(String words) throws InterruptedException {
         says("alice", words);
-        return ((Notice.CardShown) chat.await(Notice.CardShown.class::isInstance, SOON))
+        return ((Notice.CardShown) chat.await(Notice.CardShown.class::isInstance, Await.DEADLINE))
                 .card()
                 .request()
                 .plan()
@@ -119,7 +117,7 @@ final class MonitoredBot implements AutoCloseable {
 
     void approves(String plan) throws InterruptedException {
         says("bob", "approve " + plan);
-        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.DONE, SOON);
+        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.DONE, Await.DEADLINE);
     }
 
     private void says(String who, String words) {
@@ -145,7 +143,7 @@ final class MonitoredBot implements AutoCloseable {
         try {
             return client.send(
                     request.uri(URI.create("http://127.0.0.1:" + port + path))
-                            .timeout(SOON)
+                            .timeout(Await.DEADLINE)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException e) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -16,10 +16,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("programs")
 final class RealPrometheusTest {
-
     private static final Path RULES = Path.of("monitoring/quorate.rules.yaml");
     private static final Path RULE_TESTS = Path.of("monitoring/quorate.rules.test.yaml");
     private static final Pattern METRIC = Pattern.compile("\\bquorate_[a-z_]+");
@@ -72,9 +69,8 @@ final class RealPrometheusTest {
             var address = "127.0.0.1:" + MonitoredBot.freePort();
             var prometheus = prometheus(address, bot.port);
             try {
-                Waiting.until(
+                Await.until(
                         "two scrapes",
-                        Duration.ofMinutes(2),
                         () -> !query(client, address, "count_over_time(quorate_ready[1m]) > 1")
                                 .isEmpty());
                 assertThat(dashboard.findValuesAsText("expr"))
@@ -86,7 +82,7 @@ final class RealPrometheusTest {
                                 .as(expr)
                                 .isNotEmpty());
             } finally {
-                prometheus.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
+                prometheus.destroyForcibly().waitFor(Await.DEADLINE);
             }
         }
     }
@@ -128,7 +124,7 @@ final class RealPrometheusTest {
     private static JsonNode query(HttpClient client, String address, String expr) {
         var request = HttpRequest.newBuilder(
                         URI.create("http://" + address + "/api/v1/query?query=" + URLEncoder.encode(expr, UTF_8)))
-                .timeout(Duration.ofSeconds(30));
+                .timeout(Await.DEADLINE);
         try {
             return new ObjectMapper()
                     .readTree(client.send(request.build(), HttpResponse.BodyHandlers.ofString())
@@ -156,7 +152,7 @@ final class RealPrometheusTest {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
+        assertThat(process.waitFor(Await.DEADLINE)).isTrue();
         assertThat(process.exitValue()).as(Files.readString(output)).isZero();
         return Files.readString(output);
     }

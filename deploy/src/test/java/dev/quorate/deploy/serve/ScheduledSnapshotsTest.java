@@ -31,6 +31,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -129,7 +130,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         assertThat(Findings.in(new ClusterState(
                         PROD,
                         clock.now(),
-                        List.of(port.look(etcd.url(), Duration.ofSeconds(30))),
+                        List.of(port.look(etcd.url(), Await.DEADLINE)),
                         List.of(),
                         port.snapshots())))
                 .anyMatch(finding -> finding.code().id().equals("snapshot-damaged"));

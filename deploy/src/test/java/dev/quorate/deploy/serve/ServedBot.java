@@ -1,10 +1,10 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -18,12 +18,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 /// A bot as `quorate serve` makes it, one of several on a database, in this process and with a rehearsal cluster
 /// behind its fences.
@@ -114,8 +113,15 @@ final class ServedBot implements AutoCloseable {
     Said says(String person, String words, String... options) {
         var out = new ByteArrayOutputStream();
         var said = new Said(out, new PrintStream(out, true, StandardCharsets.UTF_8), new ArrayList<>());
-        var call = new ArrayList<>(
-                List.of("chat", "--config", folder.file().toString(), "--as", person, "-c", words, "--timeout", "90"));
+        var call = new ArrayList<>(List.of(
+                "chat",
+                "--config",
+                folder.file().toString(),
+                "--as",
+                person,
+                "-c",
+                words,
+                "--timeout=" + Await.DEADLINE.toSeconds()));
         call.addAll(List.of(options));
         said.run(call);
         return said;
@@ -133,9 +139,9 @@ final class ServedBot implements AutoCloseable {
         }
 
         /// Waits for the condition. On a timeout, the error includes the output so far.
-        void awaits(String sign, Duration longest, BooleanSupplier seen) {
+        void awaits(String sign, Callable<Boolean> seen) {
             try {
-                Waiting.until(sign, longest, seen);
+                Await.until(sign, seen);
             } catch (AssertionError e) {
                 throw new AssertionError(e.getMessage() + "; so far: " + text(), e);
             }
@@ -163,7 +169,9 @@ final class ServedBot implements AutoCloseable {
         served.end();
         serving.interrupt();
         try {
-            serving.join();
+            if (!serving.join(Await.DEADLINE)) {
+                throw new AssertionError("the bot did not end");
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

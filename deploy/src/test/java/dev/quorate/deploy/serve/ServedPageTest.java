@@ -3,9 +3,9 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -19,7 +19,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// From the configuration to the page, with the watch switched off.
 @Tag("slow")
 final class ServedPageTest {
-
     private final SystemClock clock = new SystemClock();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
     private final Web web = new Web();
@@ -61,10 +59,7 @@ final class ServedPageTest {
         serve(ConfigurationFolder.CONSOLE_ONLY + http);
         assertThat(browser.get("/").statusCode()).isEqualTo(403);
         browser.signIn(say("page").replaceFirst("(?s).*(http://\\S+).*", "$1"));
-        Waiting.until(
-                "the cause",
-                Duration.ofSeconds(60),
-                () -> browser.get("/clusters/lab").body().contains("its data is gone"));
+        Await.until("the cause", () -> browser.get("/clusters/lab").body().contains("its data is gone"));
         assertThat(browser.get("/clusters/lab").body()).contains("degraded", "not posted in its rooms");
 
         serve(ConfigurationFolder.CONSOLE_ONLY + http);
@@ -111,14 +106,19 @@ final class ServedPageTest {
                 throw new AssertionError(e);
             }
         });
-        Waiting.until("the bot", Duration.ofSeconds(60), ready::get);
+        Await.until("the bot", ready::get);
     }
 
     private String say(String words) {
         var printed = new ByteArrayOutputStream();
         var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         var _ = new Cli(stream, stream)
-                .run("chat", "--socket=" + folder.resolve("chat.sock"), "--timeout=60", "-c", words);
+                .run(
+                        "chat",
+                        "--socket=" + folder.resolve("chat.sock"),
+                        "--timeout=" + Await.DEADLINE.toSeconds(),
+                        "-c",
+                        words);
         return printed.toString(StandardCharsets.UTF_8);
     }
 

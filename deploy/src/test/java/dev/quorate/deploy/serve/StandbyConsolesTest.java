@@ -2,16 +2,21 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.serve.ServedBot.Said;
+import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.LeaseTiming;
@@ -24,20 +29,20 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// Several bots on one PostgreSQL, and people at the consoles of those that stand by.
 @Tag("slow")
 final class StandbyConsolesTest {
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");
     private static final String ASK = "replace member 10.0.1.2 because its disk died";
-    private static final Duration SOON = Duration.ofSeconds(90);
-    private static final LeaseTiming SHORT = LeaseTiming.of(Duration.ofSeconds(10));
     private static final LeaseTiming ENDLESS = LeaseTiming.of(Duration.ofHours(1));
 
     @TempDir
@@ -90,7 +95,7 @@ final class StandbyConsolesTest {
         var plan = plan(alice);
         var votes = List.of(cid.says("bob", "approve " + plan), bea.says("bob", "approve " + plan));
         ends(alice, 0);
-        votes.forEach(vote -> vote.awaits("an end", SOON, vote::hasEnded));
+        votes.forEach(vote -> vote.awaits("an end", vote::hasEnded));
         assertThat(votes()).containsExactly("bob");
         assertThat(cluster.acts())
                 .filteredOn(act -> act.startsWith("RemoveMember["))
@@ -108,22 +113,19 @@ final class StandbyConsolesTest {
         assertThat(ends(bea.says("mallory", "whoami"), 0)).contains("mallory");
     }
 
-    /// The leader's heartbeat stops. It counts as dead when its lease ends, and 10 s later another bot leads.
+    /// The leader's lease runs out. The other bot's own is so long that it leads only once the lease is given back.
     @Test
     void while_nobody_leads_whoever_types_is_told_at_once_and_nothing_of_it_is_done_later() {
-        var ghost = open(Standby.at(database.address(), PostgresServer.PASSWORD, "ghost", SHORT, new Wall()));
-        assertThat(ghost.lead()).isPresent();
-        var bea = standingBy("bea", "10s", _ -> new Access.Ports(cluster, cluster, List.of()));
+        var ghost = open(Standby.at(database.address(), PostgresServer.PASSWORD, "ghost", ENDLESS, new Wall()));
+        var term = ghost.lead().orElseThrow();
+        var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);
-        Waiting.until("what is kept for it", SOON, () -> !record.inbox().kept().isEmpty());
-        var watch = open(Standby.at(database.address(), PostgresServer.PASSWORD, "watch", ENDLESS, new Wall()));
-        Waiting.until(
-                "nobody to lead",
-                SOON,
-                () -> watch.lead().isEmpty() && watch.leader().isEmpty());
+        Await.until("what is kept for it", () -> !record.inbox().kept().isEmpty());
+        letTheLeaseRunOut();
         assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "kept nothing of it");
+        term.giveBack();
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
-        Waiting.until("a new leader", SOON, () -> bea.leadership() == 1);
+        Await.until("a new leader", () -> bea.leadership() == 1);
         assertThat(record.inbox().kept()).isEmpty();
         assertThat(record.runs()).isEmpty();
         assertThat(ends(bea.says("bob", "whoami"), 0)).contains("bob");
@@ -150,6 +152,28 @@ final class StandbyConsolesTest {
                 .isEqualTo(RunState.DONE);
     }
 
+    /// Returns when the bot that stands by has noticed.
+    private void letTheLeaseRunOut() {
+        var logger = (Logger) LoggerFactory.getLogger(LeaderElection.class);
+        var level = logger.getLevel();
+        var log = new ListAppender<ILoggingEvent>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            database.sql("update lease set millis = 1");
+            Await.until(
+                    "nobody to lead",
+                    () -> log.list.stream()
+                            .map(ILoggingEvent::getFormattedMessage)
+                            .anyMatch("nobody leads"::equals));
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(level);
+        }
+    }
+
     private static KeptCluster kept(Path world) throws IOException {
         return KeptCluster.ofThree(world, "lab", new SystemClock());
     }
@@ -166,27 +190,27 @@ final class StandbyConsolesTest {
     private ServedBot led() {
         var choices = new Choices("5m", "\"console:ops\"", "");
         var bot = open(new ServedBot(folder.resolve("ada"), database, choices, cluster, cluster));
-        Waiting.until("a bot that leads", SOON, () -> bot.leadership() == 1);
+        Await.until("a bot that leads", () -> bot.leadership() == 1);
         return bot;
     }
 
     private ServedBot standingBy(String name, String lease, Access access) {
         var own = ServedBot.folder(folder.resolve(name));
         var bot = open(new ServedBot(own, database.url(), new Choices(lease, "\"console:ops\"", ""), access));
-        Waiting.until("a bot that stands by", SOON, bot::hasConsole);
+        Await.until("a bot that stands by", bot::hasConsole);
         record = record == null ? open(database.reading()) : record;
         return bot;
     }
 
     private static String plan(Said asked) {
-        asked.awaits("a plan", SOON, () -> PLAN.matcher(asked.text()).find());
+        asked.awaits("a plan", () -> PLAN.matcher(asked.text()).find());
         var found = PLAN.matcher(asked.text());
         assertThat(found.find()).isTrue();
         return found.group(1);
     }
 
     private static String ends(Said said, int exit) {
-        said.awaits("an end", SOON, said::hasEnded);
+        said.awaits("an end", said::hasEnded);
         assertThat(said.exit()).as(said.text()).isEqualTo(exit);
         return said.text();
     }

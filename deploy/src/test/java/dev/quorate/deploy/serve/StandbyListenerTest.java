@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.Delivery;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.MessageIndex;
@@ -12,6 +11,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
@@ -24,7 +24,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +39,6 @@ final class StandbyListenerTest {
     private static final String ROOM = "C0OPS0001";
     private static final String ALICE = "U0ALICE01";
     private static final String BOB = "U0BOB0001";
-    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     Path folder;
@@ -63,9 +61,9 @@ final class StandbyListenerTest {
         leading = address();
         standingBy = address();
         ada = served("ada", leading);
-        Waiting.until("a bot that leads", SOON, () -> ada.leadership() == 1);
+        Await.until("a bot that leads", () -> ada.leadership() == 1);
         bea = served("bea", standingBy);
-        Waiting.until("a bot that stands by", SOON, () -> answers(standingBy));
+        Await.until("a bot that stands by", () -> answers(standingBy));
         record = database.reading();
     }
 
@@ -118,11 +116,10 @@ final class StandbyListenerTest {
     void what_is_asked_and_decided_at_the_bot_that_stands_by_counts_once() {
         slack.deliverTo(standingBy, SECRET);
         slack.person(ALICE).mentions(ROOM, "replace member 10.0.1.2 because its disk died");
-        Waiting.until("a whole card", SOON, this::isShown);
+        Await.until("a whole card", this::isShown);
 
         slack.person(ALICE).clicks(ROOM, card(), "approve");
-        Waiting.until(
-                "a refusal", SOON, () -> events(RunEvent.VoteRefused.class).count() == 1);
+        Await.until("a refusal", () -> events(RunEvent.VoteRefused.class).count() == 1);
         assertThat(events(RunEvent.VoteRefused.class))
                 .singleElement()
                 .extracting(RunEvent.VoteRefused::person)
@@ -131,7 +128,7 @@ final class StandbyListenerTest {
 
         var vote = slack.person(BOB).clicks(ROOM, card(), "approve");
         alsoAtTheLeader(vote);
-        Waiting.until("the end of the run", SOON, () -> run().state().over());
+        Await.until("the end of the run", () -> run().state().over());
         assertThat(run().state()).isEqualTo(RunState.DONE);
         assertThat(events(RunEvent.Voted.class))
                 .singleElement()
@@ -156,13 +153,13 @@ final class StandbyListenerTest {
     @Test
     void who_types_at_its_console_gets_answers_there_before_and_after_it_leads_itself() {
         var early = bea.says("bob", "status");
-        Waiting.until("an answer", SOON, early::hasEnded);
+        Await.until("an answer", early::hasEnded);
         assertThat(early.exit()).as(early.text()).isZero();
         assertThat(bea.leadership()).isZero();
         ada.close();
-        Waiting.until("the other bot to lead", SOON, () -> bea.leadership() == 1);
+        Await.until("the other bot to lead", () -> bea.leadership() == 1);
         var late = bea.says("bob", "status");
-        Waiting.until("an answer", SOON, late::hasEnded);
+        Await.until("an answer", late::hasEnded);
         assertThat(late.exit()).as(late.text()).isZero();
         assertThat(answers(standingBy)).isTrue();
     }

@@ -2,7 +2,6 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
@@ -12,6 +11,7 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.SystemClock;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoreOutageTest {
     private static final Choices CHOICES = new Choices("5m", "\"console:ops\"", "");
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");
-    private static final Duration END = Duration.ofSeconds(90);
 
     @TempDir
     Path folder;
@@ -49,7 +48,7 @@ final class StoreOutageTest {
         cluster.wipe(2);
         database = PostgresServer.in(folder);
         bot = new ServedBot(folder.resolve("bot"), database, CHOICES, etcd, cluster);
-        Waiting.until("a bot that leads", END, () -> bot.leadership() == 1);
+        Await.until("a bot that leads", () -> bot.leadership() == 1);
     }
 
     @AfterEach
@@ -62,11 +61,10 @@ final class StoreOutageTest {
     @Test
     void a_run_whose_store_is_killed_pauses_says_so_and_goes_on_when_it_is_back() throws InterruptedException {
         var bob = approved();
-        etcd.reached().await();
+        Await.latch("the removal", etcd.reached());
         database.kill();
         etcd.goOn().countDown();
-        bob.awaits(
-                "a word about the record", END, () -> bob.text().contains("is halted, because its record cannot be"));
+        bob.awaits("a word about the record", () -> bob.text().contains("is halted, because its record cannot be"));
         database.comeBack();
         endsWell(bob);
         assertThat(bob.text()).contains("I was away.");
@@ -76,7 +74,7 @@ final class StoreOutageTest {
     @Test
     void a_run_goes_on_when_its_store_is_restarted_within_a_step() throws InterruptedException {
         var bob = approved();
-        etcd.reached().await();
+        Await.latch("the removal", etcd.reached());
         database.stop();
         database.comeBack();
         etcd.goOn().countDown();
@@ -87,33 +85,32 @@ final class StoreOutageTest {
     @Test
     void a_signal_while_the_lost_lease_ends_the_turn_waits_for_the_act_that_runs() throws Exception {
         var _ = approved();
-        etcd.reached().await();
+        Await.latch("the removal", etcd.reached());
         database.sql("update lease set owner = 'another bot', epoch = epoch + 1");
         var _ = bot.says("alice", "status");
-        Waiting.until("a turn that ends", END, bot::isParking);
+        Await.until("a turn that ends", bot::isParking);
         var signal = new FutureTask<>(() -> {
             bot.end();
             return bot.isParking();
         });
         var stopping = Thread.ofPlatform().start(signal);
-        Waiting.until(
+        Await.until(
                 "a signal that waits or is through",
-                END,
                 () -> stopping.getState() == Thread.State.BLOCKED || signal.isDone());
         etcd.goOn().countDown();
-        assertThat(signal.get()).isFalse();
+        assertThat(Await.result("the signal", signal)).isFalse();
     }
 
     private ServedBot.Said approved() {
         var asked = bot.says("alice", "replace member 10.0.1.2 because its disk died", "--no-wait", "--json");
-        asked.awaits("a plan", END, asked::hasEnded);
+        asked.awaits("a plan", asked::hasEnded);
         var plan = PLAN.matcher(asked.text());
         assertThat(plan.find()).as(asked.text()).isTrue();
         return bot.says("bob", "approve " + plan.group(1), "--json");
     }
 
     private void endsWell(ServedBot.Said bob) {
-        bob.awaits("the end of the run", END, bob::hasEnded);
+        bob.awaits("the end of the run", bob::hasEnded);
         assertThat(bob.exit()).as(bob.text()).isZero();
         assertThat(cluster.acts())
                 .filteredOn(act -> act.startsWith("RemoveMember["))

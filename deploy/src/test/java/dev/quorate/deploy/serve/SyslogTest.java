@@ -3,13 +3,13 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.net.SyslogAppender;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,8 @@ final class SyslogTest {
 
     @Test
     void a_host_that_cannot_be_found_holds_up_nobody() throws IOException {
-        var nameServerAnswers = new CompletableFuture<Boolean>().completeOnTimeout(false, 30, TimeUnit.SECONDS);
+        var nameServerAnswers =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
         var slowLookup = new SyslogAppender() {
             @Override
             public void start() {
@@ -54,7 +55,7 @@ final class SyslogTest {
     }
 
     private static String received(DatagramSocket daemon) throws IOException {
-        daemon.setSoTimeout((int) Duration.ofSeconds(10).toMillis());
+        daemon.setSoTimeout((int) Await.DEADLINE.toMillis());
         var packet = new DatagramPacket(new byte[2048], 2048);
         daemon.receive(packet);
         return new String(packet.getData(), 0, packet.getLength(), StandardCharsets.UTF_8);

@@ -1,23 +1,21 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class WarmUpTest {
-    private static final Duration LONGEST = Duration.ofMinutes(2);
     private static final String HALF = "half a record";
 
     @TempDir
@@ -31,9 +29,9 @@ final class WarmUpTest {
                 var engine = engine(journal);
                 var warmUp = new WarmUp(temporary, engine)) {
             warmUp.start();
-            Waiting.until("a record of its own", LONGEST, () -> record.length() > HALF.length());
+            Await.until("a record of its own", () -> record.length() > HALF.length());
         }
-        Waiting.until("nothing of it stays", LONGEST, () -> !Files.exists(folder));
+        Await.until("nothing of it stays", () -> !Files.exists(folder));
     }
 
     private static Engine engine(SqliteJournal journal) {

@@ -6,10 +6,10 @@ import com.google.gson.JsonObject;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The served bot speaks first in all three chats, at the watch's real pace.
 @Tag("slow")
 final class WatchedChatsTest {
-    private static final Duration SOON = Duration.ofSeconds(90);
     private static final String SLACK_ROOM = "C024BE91L";
     private static final String ALICE = "U024BE7LH";
     private static final String BOB = "U024BE7LJ";
@@ -54,7 +52,6 @@ final class WatchedChatsTest {
 
     WatchedChatsTest(@TempDir Path temporary) throws IOException, InterruptedException {
         slack.channel(SLACK_ROOM, ALICE, BOB);
-        slack.acknowledgeWithin(SOON);
         discord.channel(DISCORD_ROOM);
         var _ = discord.person(DISCORD_ALICE);
         folder = ConfigurationFolder.in(temporary);
@@ -100,11 +97,10 @@ final class WatchedChatsTest {
 
         try (var _ = new Serving()) {
             var _ = slack.person(ALICE).clicks(SLACK_ROOM, id, "say:replace member 10.0.1.2");
-            Waiting.until("the card", SOON, () -> !inSlack("\"approve").isEmpty());
+            Await.until("the card", () -> !inSlack("\"approve").isEmpty());
             var plan = slack.transcript(SLACK_ROOM).replaceFirst("(?s).*instead: approve (\\w+).*", "$1");
             var _ = slack.person(ALICE).mentions(SLACK_ROOM, "approve " + plan + " because I am sure");
-            Waiting.until(
-                    "the refusal", SOON, () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
+            Await.until("the refusal", () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
             var _ = slack.person(BOB).mentions(SLACK_ROOM, "approve " + plan + " because its disk died");
             awaitInAllChats("Over. prod is healthy");
 
@@ -124,7 +120,7 @@ final class WatchedChatsTest {
 
     private void awaitInAllChats(String words) {
         try {
-            Waiting.until(words, SOON, () -> isInAllChats(words));
+            Await.until(words, () -> isInAllChats(words));
         } catch (AssertionError e) {
             throw new AssertionError(
                     String.join(
@@ -168,9 +164,8 @@ final class WatchedChatsTest {
         private final Thread thread = Thread.ofPlatform().name("served bot").start(this::serve);
 
         Serving() {
-            Waiting.until(
+            Await.until(
                     "three sockets",
-                    SOON,
                     () -> slack.openSockets() == 1 && discord.connections() == 1 && mattermost.isConnected());
         }
 
@@ -188,7 +183,7 @@ final class WatchedChatsTest {
         public void close() {
             loop.end();
             thread.interrupt();
-            Waiting.until("the bot's end", SOON, () -> !thread.isAlive() && slack.openSockets() == 0);
+            Await.until("the bot's end", () -> !thread.isAlive() && slack.openSockets() == 0);
         }
     }
 }

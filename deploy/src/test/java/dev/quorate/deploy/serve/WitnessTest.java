@@ -23,6 +23,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Await;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.journal.Verification;
 import dev.quorate.runbooks.Runbooks;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// When a run ends, a checkpoint of the record is posted elsewhere, and the store can be checked against it.
 final class WitnessTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final Pattern LINE = Pattern.compile(
             "checkpoint ([0-9]+:[0-9a-f]{32}:[0-9a-f]{32}) of the record: run (\\S+) on prod-eu denied, its event 3");
 
@@ -75,7 +75,7 @@ final class WitnessTest {
         try (var journal = SqliteJournal.open(temporary.resolve("quorate.db"));
                 var engine = engine(journal, List.of("console:ops", "console:audit", "slack:C0AUDIT"))) {
             says(engine, "alice", "replace member 10.0.1.2 because its disk died");
-            var card = console.await(Notice.CardShown.class::isInstance, SOON);
+            var card = console.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
             assertThat(log).isEmpty();
             says(
                     engine,
@@ -87,7 +87,7 @@ final class WitnessTest {
                                     .plan()
                                     .digest()
                                     .brief() + " because it is alive");
-            console.await(notice -> LINE.matcher(notice.text()).matches(), SOON);
+            console.await(notice -> LINE.matcher(notice.text()).matches(), Await.DEADLINE);
 
             var told = console.told().stream()
                     .filter(one -> LINE.matcher(one.notice().text()).matches())
@@ -100,7 +100,7 @@ final class WitnessTest {
                     .extracting(outboxEntry ->
                             outboxEntry.place() + " " + outboxEntry.notice().text())
                     .containsExactly(new Place("slack:C0AUDIT", "") + " " + line);
-            console.await(_ -> !log.isEmpty(), SOON);
+            Await.until("a line in the log", () -> !log.isEmpty());
             assertThat(log).containsExactly(line);
 
             var parts = LINE.matcher(line);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,8 +54,9 @@ final class DiscoveryTest {
         start("a", first, first, urls.get(3), both);
         start("b", second, NOWHERE, urls.get(4), both);
         start("c", guarded, guarded, urls.get(5), "c=" + urls.get(5));
-        assertThat(ready.await(60, TimeUnit.SECONDS)).isTrue();
-        var etcdctl = EtcdBinary.etcdctl() + " --command-timeout 60s --endpoints " + guarded;
+        Await.latch("members that are ready", ready);
+        var etcdctl =
+                EtcdBinary.etcdctl() + " --command-timeout " + Await.DEADLINE.toSeconds() + "s --endpoints " + guarded;
         run(etcdctl + " user add 'root:a b:c' && " + etcdctl + " auth enable");
     }
 

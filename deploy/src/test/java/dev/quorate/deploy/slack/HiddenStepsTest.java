@@ -3,17 +3,15 @@ package dev.quorate.deploy.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Tests a plan that is too long for its card: every way to approve it requires that all of it is readable.
 final class HiddenStepsTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Map<String, String> WORDS = Map.of("reason", "nobody can write", "cluster", "lost");
 
     @Test
@@ -51,7 +49,7 @@ final class HiddenStepsTest {
                     .writes(plan.channel(), plan.root(), "approve " + plan.brief() + " on lost because I have read it");
             stage.settle();
             fillsIn(stage, SlackPeople.CAROL, plan);
-            Waiting.until("the permit", TIMEOUT, () -> stage.scene().state(plan) != RunState.WAITING);
+            Await.until("the permit", () -> stage.scene().state(plan) != RunState.WAITING);
 
             assertThat(stage.scene().events(plan))
                     .filteredOn(event -> event instanceof RunEvent.Voted || event instanceof RunEvent.Permitted)
@@ -64,9 +62,8 @@ final class HiddenStepsTest {
         var before = stage.slack().lastView().map(HiddenStepsTest::id);
         var person = stage.slack().person(who.id());
         person.clicks(plan.channel(), plan.card(), "approve-after-reading");
-        Waiting.until(
+        Await.until(
                 "a form",
-                TIMEOUT,
                 () -> !stage.slack().lastView().map(HiddenStepsTest::id).equals(before));
         var form = stage.slack().lastView().orElseThrow();
         assertThat(form.toString()).containsAnyOf("$ ", "Read it in the thread before you approve.");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.Verb;
@@ -40,7 +40,7 @@ final class IncidentLogTest {
         var cluster = scene.cluster("busy");
         cluster.heldFrom().set(3);
         stage.presses(SlackPeople.BOB, plan, Verb.APPROVE);
-        Waiting.until("step 6", () -> scene.run("busy").orElseThrow().begun() == 6);
+        Await.until("step 6", () -> scene.run("busy").orElseThrow().begun() == 6);
         bob.mentions(ROOM, "stop " + plan.brief());
 
         assertThat(card(plan, "Stopping after step 6")).doesNotContain("can stop it", "[Stop run]");
@@ -163,7 +163,7 @@ final class IncidentLogTest {
     }
 
     private static String awaitText(String words, Supplier<Stream<String>> texts) {
-        Waiting.until(words, () -> texts.get().anyMatch(text -> text.contains(words)));
+        Await.until(words, () -> texts.get().anyMatch(text -> text.contains(words)));
         return texts.get().filter(text -> text.contains(words)).findFirst().orElseThrow();
     }
 }

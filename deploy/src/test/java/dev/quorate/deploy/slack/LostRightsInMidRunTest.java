@@ -3,10 +3,10 @@ package dev.quorate.deploy.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +40,7 @@ final class LostRightsInMidRunTest {
             stage.awaitWhole(plan);
             stage.slack().faults().revoke(FakeSlack.BOT_TOKEN);
             stage.slack().person(SlackPeople.CAROL.id()).clicks(SlackFixture.OPS, plan.card(), "approve");
-            Waiting.until("the refusal", () -> stage.scene().events(plan).getLast() instanceof RunEvent.VoteRefused);
+            Await.until("the refusal", () -> stage.scene().events(plan).getLast() instanceof RunEvent.VoteRefused);
             stage.scene().says("carol", "approve " + plan.brief());
             stage.scene().awaits(plan, RunState.DONE);
         }

@@ -3,12 +3,11 @@ package dev.quorate.deploy.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /// One decision in two chats: Slack through its own socket, and a console beside it.
 @Tag("slow")
 final class SlackAndConsoleTest {
-    private static final Duration A_RUN = Duration.ofSeconds(60);
     private static final String ASK = "replace member 10.0.1.2 on alpha because its disk died";
 
     @Test
@@ -49,7 +47,7 @@ final class SlackAndConsoleTest {
             assertThat(stage.scene().atTheConsole(RunState.WAITING)).hasSize(1);
 
             stage.scene().says("alice", "approve " + plan.brief());
-            Waiting.until("a refusal", () -> stage.scene().events(plan).size() == 2);
+            Await.until("a refusal", () -> stage.scene().events(plan).size() == 2);
             stage.scene().says("carol", "approve " + plan.brief());
 
             stage.scene().atTheConsole(RunState.DONE);
@@ -70,10 +68,9 @@ final class SlackAndConsoleTest {
 
     /// Checks that the top-level card shows the outcome and that everything else is in its thread.
     private static void inOneThread(SlackFixture stage, OpenPlan plan) {
-        Waiting.until("the end on the card", A_RUN, () -> text(stage, plan).startsWith("alpha done: "));
-        Waiting.until(
+        Await.until("the end on the card", () -> text(stage, plan).startsWith("alpha done: "));
+        Await.until(
                 "the last line",
-                A_RUN,
                 () -> stage.slack().transcript(SlackFixture.OPS, plan.root()).contains("Result:"));
         var others = stage.slack().messages(SlackFixture.OPS).stream()
                 .filter(message -> message.has("bot_id") || message.has("app_id"))

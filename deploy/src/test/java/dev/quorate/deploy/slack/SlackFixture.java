@@ -5,12 +5,12 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.ChatFixture;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Rooms;
@@ -45,7 +45,6 @@ final class SlackFixture implements ChatFixture {
 
     SlackFixture(FakeSlack slack) {
         this.slack = slack;
-        slack.acknowledgeWithin(Scene.TIMEOUT);
         SlackPeople.join(slack);
         List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
         wire = new SlackInput(slack);
@@ -61,7 +60,7 @@ final class SlackFixture implements ChatFixture {
                         LinkCounter.PAGE));
         scene.connect(chat);
         chat.start(scene.engine(), Menus.of(scene.engine()));
-        Waiting.until("a socket", () -> slack.openSockets() > 0);
+        Await.until("a socket", () -> slack.openSockets() > 0);
     }
 
     static SlackFixture opened() throws InterruptedException {
@@ -138,10 +137,7 @@ final class SlackFixture implements ChatFixture {
     }
 
     OpenPlan awaitShown(String cluster, String channel) {
-        Waiting.until(
-                "the card of " + cluster,
-                Scene.TIMEOUT,
-                () -> shown(cluster, channel).isPresent());
+        Await.until("the card of " + cluster, () -> shown(cluster, channel).isPresent());
         return shown(cluster, channel).orElseThrow();
     }
 
@@ -166,9 +162,8 @@ final class SlackFixture implements ChatFixture {
 
     @Override
     public void awaitButton(OpenPlan plan, Verb verb) {
-        Waiting.until(
+        Await.until(
                 "the button " + verb.word(),
-                Scene.TIMEOUT,
                 () -> slack.message(plan.channel(), plan.card())
                         .orElseThrow()
                         .toString()
@@ -177,16 +172,15 @@ final class SlackFixture implements ChatFixture {
 
     /// Waits until the bot also knows that the whole plan is shown.
     void awaitWhole(OpenPlan plan) {
-        Waiting.until("all of " + plan.brief(), Scene.TIMEOUT, () -> chat.showsWhole(plan.run()));
+        Await.until("all of " + plan.brief(), () -> chat.showsWhole(plan.run()));
     }
 
     /// Revokes the bot's token for sockets, and waits until the bot notices.
     void revoke() {
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
-        Waiting.until(
+        Await.until(
                 "the refusal",
-                Scene.TIMEOUT,
                 () -> chat.reach()
                         .filter(ConnectionState.Refused.class::isInstance)
                         .isPresent());

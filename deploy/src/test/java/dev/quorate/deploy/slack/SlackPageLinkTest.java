@@ -3,15 +3,13 @@ package dev.quorate.deploy.slack;
 import static dev.quorate.deploy.slack.SlackFixture.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.deploy.forgery.Scene;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.page.LinkCounter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 final class SlackPageLinkTest {
-
     @Test
     void only_the_asker_sees_the_link_and_a_card_leads_to_its_run() throws InterruptedException {
         try (var stage = SlackFixture.opened()) {
@@ -21,9 +19,9 @@ final class SlackPageLinkTest {
             var alice = slack.person(stage.alice().id());
 
             alice.mentions(OPS, "page");
-            Waiting.until("a whisper", Scene.TIMEOUT, () -> slack.whispers(OPS).size() == 1);
+            Await.until("a whisper", () -> slack.whispers(OPS).size() == 1);
             alice.commands(OPS, "page");
-            Waiting.until("a second", Scene.TIMEOUT, () -> slack.whispers(OPS).size() == 2);
+            Await.until("a second", () -> slack.whispers(OPS).size() == 2);
             alice.writesDirectly("page");
             alice.mentions(SlackFixture.UNBOUND, "page");
             var plan = stage.asked(stage.alice(), "alpha", OPS);

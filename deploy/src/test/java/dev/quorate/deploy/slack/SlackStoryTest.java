@@ -7,12 +7,12 @@ import com.google.gson.JsonParser;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class SlackStoryTest {
     void asked_with_the_shortcut_and_approved_from_another_workspace() throws IOException {
         var carol = slack.person(SlackPeople.CAROL.id());
         carol.usesShortcut(ROOM, carol.writes(ROOM, "", "its disk died"));
-        Waiting.until("the form", () -> slack.lastView().isPresent());
+        Await.until("the form", () -> slack.lastView().isPresent());
         assertThat(slack.lastView().toString()).contains("its disk died");
         carol.submits(
                 slack.lastView().orElseThrow(),
@@ -81,7 +81,7 @@ final class SlackStoryTest {
         cluster.replaceSlowly(
                 stage.scene()::advance,
                 () -> ThreadPicture.awaitLines(stage.scene().store(), "slack"));
-        Waiting.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
+        Await.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan, carol);
         assertThat(thread.getLast().get("text").getAsString()).contains("Result:");
         var lines = picture.column("Thread").told(thread, slack::file);
@@ -92,7 +92,7 @@ final class SlackStoryTest {
     @Test
     void asked_what_is_wrong_it_names_the_member() throws IOException {
         bob.mentions(ROOM, "diagnose on delta");
-        Waiting.until("the answer", () -> slack.transcript(ROOM).contains("10.0.1.2"));
+        Await.until("the answer", () -> slack.transcript(ROOM).contains("10.0.1.2"));
         var picture = new ThreadPicture("slack", Map.of()).column("# ops").typed("bob", "diagnose on delta");
         picture.told(
                 slack.messages(ROOM).stream()
@@ -106,13 +106,13 @@ final class SlackStoryTest {
     void a_refused_click_is_answered_through_its_own_response_and_the_home_tab_has_the_plan() {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         alice.clicks(ROOM, plan.card(), "approve");
-        Waiting.until("the answer", () -> !slack.whispers(ROOM).isEmpty());
+        Await.until("the answer", () -> !slack.whispers(ROOM).isEmpty());
         awaitTold();
         assertThat(slack.whispers(ROOM)).singleElement().asString().contains("response_type", "does not count");
         assertThat(slack.transcript(ROOM)).doesNotContain("does not count");
         bob.happens(JsonParser.parseString("{type: app_home_opened, tab: home, user: " + bob.id() + "}")
                 .getAsJsonObject());
-        Waiting.until("the Home tab", () -> slack.lastView().isPresent());
+        Await.until("the Home tab", () -> slack.lastView().isPresent());
         assertThat(slack.lastView().toString()).contains(plan.brief(), "gamma");
     }
 
@@ -121,15 +121,16 @@ final class SlackStoryTest {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         bob.forges(ROOM, plan.card(), "say:approve " + plan.brief(), "");
         bob.mentions(ROOM, "hello there");
-        Waiting.until("the buttons", () -> slack.sent(ROOM).toString().contains("say:diagnose"));
+        Await.until("the buttons", () -> slack.sent(ROOM).toString().contains("say:diagnose"));
         bob.forges(ROOM, plan.card(), "say:health", "");
-        Waiting.until("the health", () -> slack.sent(ROOM).toString().contains("delta is"));
+        Await.until("the health", () -> slack.sent(ROOM).toString().contains("delta is"));
         stage.settle();
         assertThat(stage.scene().state(plan)).isEqualTo(RunState.WAITING);
     }
 
     @Test
     @Tag("long")
+    @Tag("chats")
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
             throws InterruptedException {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
@@ -138,7 +139,7 @@ final class SlackStoryTest {
         slack.faults().only("chat.postMessage");
         slack.faults().slowDown(1, 20);
         bob.mentions(ROOM, "approve " + plan.brief());
-        Waiting.until("the line of the start", () -> slack.transcript(ROOM).contains("approved by bob"));
+        Await.until("the line of the start", () -> slack.transcript(ROOM).contains("approved by bob"));
         slack.faults().outage(true);
         slack.cutSockets();
         stage.scene().cluster("delta").release();
@@ -175,7 +176,7 @@ final class SlackStoryTest {
     }
 
     private void awaitTold() {
-        Waiting.until(
+        Await.until(
                 "everything told",
                 () -> stage.scene().store().outbox().waiting("slack", 0, 1).isEmpty());
     }
@@ -197,7 +198,7 @@ final class SlackStoryTest {
                     },
                     Menus.NONE);
             other.person(bob.id()).commands(ROOM, "stop").awaitAnswer();
-            Waiting.until("the word", () -> other.whispers(ROOM).toString().contains("I could not keep this"));
+            Await.until("the word", () -> other.whispers(ROOM).toString().contains("I could not keep this"));
         }
     }
 }

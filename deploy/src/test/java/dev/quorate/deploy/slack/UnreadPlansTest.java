@@ -2,11 +2,10 @@ package dev.quorate.deploy.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.OpenPlan;
-import java.time.Duration;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,8 +15,6 @@ import org.junit.jupiter.api.Test;
 /// A plan that nobody can read in Slack is approved by nobody there.
 @Tag("slow")
 final class UnreadPlansTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
     private SlackFixture stage;
 
     @BeforeEach
@@ -39,11 +36,11 @@ final class UnreadPlansTest {
         assertThat(refusal(plan)).contains("Not all of plan " + plan.brief() + " can be read here", "it is gone");
         assertThat(stage.scene().acts()).isEmpty();
 
-        Waiting.until("a new card", TIMEOUT, () -> !card(plan).equals(plan.card()));
+        Await.until("a new card", () -> !card(plan).equals(plan.card()));
         stage.awaitWhole(plan);
         assertThat(stage.slack().transcript(plan.channel())).contains("Replace member 10.0.1.2");
         types(SlackPeople.CAROL, plan, "");
-        Waiting.until("the permit", TIMEOUT, () -> stage.scene().state(plan) != RunState.WAITING);
+        Await.until("the permit", () -> stage.scene().state(plan) != RunState.WAITING);
         assertThat(stage.slack().violations()).isEmpty();
     }
 
@@ -51,9 +48,8 @@ final class UnreadPlansTest {
     void the_file_of_a_long_plan_counts_once_it_appears_in_the_thread() {
         stage.slack().hidesFiles(true);
         var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", SlackFixture.LOST);
-        Waiting.until(
+        Await.until(
                 "the file",
-                TIMEOUT,
                 () -> stage.scene()
                         .metadata("slack", "whole/" + plan.run())
                         .filter(where -> !where.equals("nowhere"))
@@ -76,7 +72,7 @@ final class UnreadPlansTest {
         stage.slack().faults().serverErrors(1);
         types(SlackPeople.BOB, plan, "");
         assertThat(refusal(plan)).contains("Slack does not answer whether it is still there");
-        Waiting.until("a vote that counts", TIMEOUT, () -> {
+        Await.until("a vote that counts", () -> {
             types(SlackPeople.BOB, plan, "");
             stage.settle();
             return stage.scene().events(plan).stream().anyMatch(RunEvent.Voted.class::isInstance);
@@ -93,8 +89,7 @@ final class UnreadPlansTest {
     }
 
     private void has(OpenPlan plan, Predicate<RunEvent> event) {
-        Waiting.until(
-                "an event", TIMEOUT, () -> stage.scene().events(plan).stream().anyMatch(event));
+        Await.until("an event", () -> stage.scene().events(plan).stream().anyMatch(event));
     }
 
     private String card(OpenPlan plan) {

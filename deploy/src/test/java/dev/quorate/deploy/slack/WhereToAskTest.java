@@ -2,9 +2,8 @@ package dev.quorate.deploy.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
-import java.time.Duration;
+import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// configuration does not know.
 @Tag("slow")
 final class WhereToAskTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     private SlackFixture stage;
 
     @BeforeEach
@@ -124,8 +121,7 @@ final class WhereToAskTest {
         var words = "replace member 10.0.1.2 on alpha because its disk died";
         stage.slack().person(guest.id()).mentions(SlackFixture.OPS, words);
         stage.slack().person(guest.id()).commands(SlackFixture.OPS, words);
-        Waiting.until(
-                "two answers", TIMEOUT, () -> whispers(guest, SlackFixture.OPS).size() == 2);
+        Await.until("two answers", () -> whispers(guest, SlackFixture.OPS).size() == 2);
         assertThat(whispers(guest, SlackFixture.OPS))
                 .allSatisfy(said -> assertThat(said)
                         .contains(
@@ -177,10 +173,8 @@ final class WhereToAskTest {
         var person = stage.slack().person(who.id());
         var before = said(who, person.directChannel());
         person.writesDirectly(words);
-        Waiting.until(
-                "an answer to " + words,
-                TIMEOUT,
-                () -> said(who, person.directChannel()).size() > before.size());
+        Await.until(
+                "an answer to " + words, () -> said(who, person.directChannel()).size() > before.size());
         stage.settle();
         var since = new ArrayList<>(said(who, person.directChannel()));
         before.forEach(since::remove);
@@ -189,7 +183,7 @@ final class WhereToAskTest {
 
     /// Waits for the first bot message that this user can read there.
     private String heard(SlackPeople who, String channel) {
-        Waiting.until("a word to " + who, TIMEOUT, () -> !said(who, channel).isEmpty());
+        Await.until("a word to " + who, () -> !said(who, channel).isEmpty());
         return String.join("\n", said(who, channel));
     }
 

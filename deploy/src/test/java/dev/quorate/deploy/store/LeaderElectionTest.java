@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,7 @@ final class LeaderElectionTest {
                 clock.letPause();
             }
             assertThat(term.open().mayAct()).isTrue();
+            Await.until("a pause between beats", () -> clock.pausing.availablePermits() > 0);
             clock.now = clock.now.plus(LEASE);
             assertThat(term.open().mayAct()).isFalse();
             clock.free.release();
@@ -102,7 +105,9 @@ final class LeaderElectionTest {
 
         /// Waits until a thread pauses, then advances the time and releases it.
         void letPause() throws InterruptedException {
-            pausing.acquire();
+            assertThat(pausing.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                    .as("a pause")
+                    .isTrue();
             now = now.plus(asked);
             free.release();
         }

@@ -1,6 +1,5 @@
 package dev.quorate.deploy.store;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
@@ -20,6 +19,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.kept.KeptCluster;
@@ -47,7 +47,6 @@ import java.util.zip.GZIPInputStream;
 /// The store that a bot of a released version left, and a current bot that resumes it with the same configuration.
 final class ReleasedStore {
     static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
-    private static final Duration LONG = Duration.ofSeconds(60);
     private static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
 
     private ReleasedStore() {}
@@ -90,8 +89,7 @@ final class ReleasedStore {
     }
 
     static void isDone(SqlJournal journal, String cluster) {
-        Waiting.until(
-                "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == RunState.DONE);
+        Await.until("the run on " + cluster, () -> newest(journal, cluster).state() == RunState.DONE);
     }
 
     static Progress newest(SqlJournal journal, String cluster) {

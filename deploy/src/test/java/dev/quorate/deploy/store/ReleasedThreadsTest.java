@@ -11,7 +11,6 @@ import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Person;
@@ -28,6 +27,7 @@ import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.Runbooks;
@@ -54,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ReleasedThreadsTest {
     private static final Instant SOON_AFTER = Instant.parse("2026-12-25T18:27:00Z");
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String IN_SLACK = "C0OPS0001";
     private static final String IN_DISCORD = "1100000000000000001";
     private static final Map<String, String> ALICE = Map.of("slack", "U0ALICE01", "discord", "1000000000000000001");
@@ -81,15 +80,14 @@ final class ReleasedThreadsTest {
             engine.recover();
             inSlack.start(engine, Menus.NONE);
             inDiscord.start(engine);
-            Waiting.until(
+            Await.until(
                     "both chats",
-                    TIMEOUT,
                     () -> inSlack.trouble().isEmpty() && inDiscord.trouble().isEmpty());
 
             slack.person(id(BOB, "slack")).clicks(IN_SLACK, card(store, "slack", waiting), "approve");
 
             for (var cluster : List.of("waiting", "halfway")) {
-                Waiting.until(cluster + " to be told", TIMEOUT, () -> isTold(store, run(store, cluster)));
+                Await.until(cluster + " to be told", () -> isTold(store, run(store, cluster)));
             }
             assertThat(Map.of("slack", cards(store, "slack"), "discord", cards(store, "discord")))
                     .isEqualTo(cards);

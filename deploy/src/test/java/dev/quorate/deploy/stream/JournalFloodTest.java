@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A host logs more than fits in memory while a step runs: SSH, redaction, record, spool and Slack in one process with
 /// 256 MiB. `-Dstream.lines=` sets the number of lines, a million by default. The first connections break.
 @Tag("long")
+@Tag("benchmarks")
 final class JournalFloodTest {
     private static final long LINES = Long.getLong("stream.lines", 1_000_000);
     private static final int BREAKS = 3;

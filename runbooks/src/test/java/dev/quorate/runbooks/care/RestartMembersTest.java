@@ -13,12 +13,11 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -229,10 +228,10 @@ class RestartMembersTest {
         var reached = new CountDownLatch(1);
         bot.interceptor.beforeAct(act, () -> {
             reached.countDown();
-            var _ = new CountDownLatch(1).await(20, TimeUnit.SECONDS);
+            new CountDownLatch(1).await();
         });
         bot.runs("restart members");
-        assertThat(reached.await(20, TimeUnit.SECONDS)).isTrue();
+        Await.latch("the act", reached);
 
         bot.dieAndReturn();
 
@@ -309,8 +308,7 @@ class RestartMembersTest {
 
         assertThat(bot.answer("alice", "diagnose")).contains("is healthy");
         bot.chat.await(
-                notice -> notice.text().contains("would not come back from a restart: it is gone"),
-                Duration.ofSeconds(20));
+                notice -> notice.text().contains("would not come back from a restart: it is gone"), Await.DEADLINE);
     }
 
     @Test

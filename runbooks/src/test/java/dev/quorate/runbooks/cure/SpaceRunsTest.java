@@ -9,11 +9,11 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,10 +103,10 @@ class SpaceRunsTest {
                 "Defragment",
                 () -> bot.interceptor.afterLooks(1, () -> {
                     blocked.countDown();
-                    var _ = new CountDownLatch(1).await(20, TimeUnit.SECONDS);
+                    new CountDownLatch(1).await();
                 }));
         bot.runs(ask);
-        assertThat(blocked.await(20, TimeUnit.SECONDS)).isTrue();
+        Await.latch("a look during the defragmentation", blocked);
         bot.dieAndReturn();
 
         done();

@@ -100,7 +100,7 @@ final class ChangedRulesTest {
     }
 
     private static void startsAgain(OutboxBot room, Rule rule) {
-        room.left();
+        room.awaitEmptyInbox();
         room.dies();
         room.rule = rule;
         room.returns();

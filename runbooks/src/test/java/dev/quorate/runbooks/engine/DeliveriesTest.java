@@ -93,7 +93,7 @@ final class DeliveriesTest {
             inbox(room).keep(ask, room.clock.now());
             inbox(room).begin(ask);
             room.returns();
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.texts())
                     .containsExactly(
                             "I was interrupted while I answered `replace member 10.0.1.2`. Ask `status`, and say it"
@@ -124,7 +124,7 @@ final class DeliveriesTest {
     void an_answer_is_done_once_it_is_given() throws Exception {
         try (var room = new OutboxBot()) {
             room.reply("alice", "whoami");
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
         }
     }
 
@@ -155,7 +155,7 @@ final class DeliveriesTest {
             room.looksForWhatOthersKept();
             assertThat(room.reply("alice", "help whoami").text()).contains("your name and groups");
             assertThat(room.texts()).hasSize(2);
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
         }
     }
 
@@ -179,7 +179,7 @@ final class DeliveriesTest {
             room.tick();
             room.await(outboxEntry -> outboxEntry.place().equals(ask.place())
                     && outboxEntry.notice().text().contains("slack:alice is alice"));
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
         }
     }
 
@@ -193,7 +193,7 @@ final class DeliveriesTest {
                     .text()
                     .startsWith("My own database (not etcd's) failed while I answered this"));
             room.tick();
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.texts()).hasSize(1);
         }
     }
@@ -207,7 +207,7 @@ final class DeliveriesTest {
                     .text()
                     .startsWith("My own database (not etcd's) failed while I answered this"));
             room.tick();
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             room.dies();
             room.returns();
             room.reply("alice", "help whoami");

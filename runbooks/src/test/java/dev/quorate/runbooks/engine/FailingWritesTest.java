@@ -55,7 +55,7 @@ final class FailingWritesTest {
             dies(room);
             store.repair();
             room.returns();
-            room.left();
+            room.awaitEmptyInbox();
             live(room, store);
             room.parks();
             assertThat(wrongs).as("write %d %s", fatal, manner).isEmpty();

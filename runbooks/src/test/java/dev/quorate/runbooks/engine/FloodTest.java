@@ -25,11 +25,12 @@ final class FloodTest {
             var word = room.await(FloodTest::isCutOff);
             assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
             // The run may end before the last of the answers is written.
-            room.await(() -> room.left().isEmpty()
-                    && room.outboxEntries().stream().filter(FloodTest::isAnswer).count() >= HEARD);
+            room.awaitEmptyInbox();
+            room.await(() ->
+                    room.outboxEntries().stream().filter(FloodTest::isAnswer).count() >= HEARD);
             assertThat(room.outboxEntries().stream().filter(FloodTest::isCutOff))
                     .hasSize(1);
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.outboxEntries().stream().filter(FloodTest::isAnswer))
                     .hasSize(HEARD);
         }

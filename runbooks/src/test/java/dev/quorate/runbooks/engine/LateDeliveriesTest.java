@@ -105,7 +105,7 @@ final class LateDeliveriesTest {
         RETRIES.forEach(pause -> {
             room.clock.advance(pause);
             room.hears(incoming);
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
         });
     }
 

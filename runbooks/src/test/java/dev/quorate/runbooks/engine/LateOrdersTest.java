@@ -8,6 +8,7 @@ import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +33,7 @@ final class LateOrdersTest {
             };
             var resume = room.said("carol", "resume", Manner.ADDRESSED);
             room.hears(resume);
-            await(looked);
+            Await.latch("the lookup", looked);
             assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, so `stop` does not apply.");
             said.countDown();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
@@ -68,7 +69,7 @@ final class LateOrdersTest {
         try (var room =
                 new OutboxBot(store -> new Store(store.journal(), store.outbox(), new Watched(store.inbox(), looks)))) {
             var plan = room.plan();
-            room.left();
+            room.awaitEmptyInbox();
             var denial = room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED);
             room.dies();
             room.journal.store().inbox().keep(denial, room.clock.now());

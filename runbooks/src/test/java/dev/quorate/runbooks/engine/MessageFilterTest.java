@@ -17,7 +17,7 @@ final class MessageFilterTest {
         try (var room = new OutboxBot()) {
             room.hears(room.said("alice", "I think the disk is gone", Manner.OVERHEARD));
             room.hears(room.said("alice", "ok, thanks!", Manner.OVERHEARD));
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.texts()).isEmpty();
             assertThat(room.reply("alice", "status", Manner.OVERHEARD).text()).startsWith("Nothing is open");
         }

@@ -69,12 +69,12 @@ final class ObjectionsTest {
     @Test
     void overheard_words_that_concern_no_open_plan_get_no_answer() throws InterruptedException {
         room.hears(room.said("bob", "do not touch 10.0.1.2", Manner.OVERHEARD));
-        assertThat(room.left()).isEmpty();
+        room.awaitEmptyInbox();
         room.plan();
         for (var talk : List.of("do not touch 10.0.1.9", "don't worry about it", "wait for the logs")) {
             room.hears(room.said("bob", talk, Manner.OVERHEARD));
         }
-        assertThat(room.left()).isEmpty();
+        room.awaitEmptyInbox();
         assertThat(room.texts()).noneMatch(text -> text.contains("I did nothing"));
     }
 

@@ -78,7 +78,7 @@ final class OldVotesTest {
 
             room.returns();
 
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.record()).noneMatch(RunEvent.Voted.class::isInstance);
             assertThat(room.texts()).anyMatch(text -> text.contains("Say it again if you still mean it."));
         }

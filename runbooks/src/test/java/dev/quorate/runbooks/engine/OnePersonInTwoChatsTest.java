@@ -12,6 +12,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.ThreeChatBot;
 import java.util.Collections;
 import java.util.List;
@@ -128,7 +129,7 @@ final class OnePersonInTwoChatsTest {
                 return Optional.empty();
             };
             var slow = bot.says(SLACK, "carol", "approve " + asked.plan());
-            isAsked.await();
+            Await.latch("the lookup", isAsked);
             bot.says(DISCORD, "bob", "approve " + asked.plan());
             bot.awaits(RunState.DONE);
             answer.countDown();

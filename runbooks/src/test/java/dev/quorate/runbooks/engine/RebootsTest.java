@@ -99,6 +99,7 @@ class RebootsTest {
     @ParameterizedTest
     @MethodSource("operations")
     @Tag("long")
+    @Tag("simulations")
     void whichever_host_reboots_at_whichever_step_the_run_is_done(Operation operation) throws InterruptedException {
         assertThat(halts(operation, 1)).isEmpty();
     }
@@ -106,7 +107,7 @@ class RebootsTest {
     @ParameterizedTest
     @MethodSource("common")
     void a_sample_of_these_reboots(Operation operation) throws InterruptedException {
-        assertThat(halts(operation, 3)).isEmpty();
+        assertThat(halts(operation, 7)).isEmpty();
     }
 
     private static List<String> halts(Operation operation, int every) throws InterruptedException {

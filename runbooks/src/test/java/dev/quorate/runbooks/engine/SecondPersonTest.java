@@ -269,7 +269,7 @@ final class SecondPersonTest {
     }
 
     private static void startsAgain(OutboxBot room) {
-        room.left();
+        room.awaitEmptyInbox();
         room.dies();
         room.returns();
     }

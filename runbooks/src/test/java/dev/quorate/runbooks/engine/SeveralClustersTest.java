@@ -18,6 +18,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /// Two clusters share one room. A user who types `stop` at night does not name the cluster.
 final class SeveralClustersTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final Account BOB = new Account("unix", "bob");
 
     private final SettableClock clock = new SettableClock(RehearsalBot.START);
@@ -82,7 +82,7 @@ final class SeveralClustersTest {
                 .map(ScriptedChat.Told::notice)
                 .filter(fits)
                 .findFirst();
-        chat.await(_ -> found.get().isPresent(), SOON);
+        chat.await(_ -> found.get().isPresent(), Await.DEADLINE);
         var notice = found.get().orElseThrow();
         heard = chat.told().size();
         return notice;

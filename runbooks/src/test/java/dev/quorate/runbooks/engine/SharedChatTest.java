@@ -25,6 +25,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -39,8 +40,6 @@ import org.junit.jupiter.api.Test;
 
 /// Two bots share one store and have a console each. One leads. The other is on standby and receives commands.
 final class SharedChatTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
-
     private final SettableClock clock = new SettableClock(RehearsalBot.START);
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final PortInterceptor interceptor = new PortInterceptor(cluster);
@@ -85,11 +84,13 @@ final class SharedChatTest {
     void a_run_that_is_asked_for_and_approved_where_nobody_leads_is_told_the_same_at_both() throws Exception {
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading.handleStoredMessages();
-        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
         says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
         leading.handleStoredMessages();
-        here.await(notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE, SOON);
-        leading.park(SOON);
+        here.await(
+                notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE,
+                Await.DEADLINE);
+        leading.park(Await.DEADLINE);
         relay.bring();
         assertThat(there.told()).containsExactlyInAnyOrderElementsOf(here.told());
         assertThat(there.told())
@@ -107,10 +108,10 @@ final class SharedChatTest {
                 new Account("unix", "alice"),
                 new Place("console:ops", "t1"),
                 "replace member 10.0.1.2 because its disk died"));
-        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
         says("alice", "approve " + card.card().request().plan().digest().brief(), "t2");
         leading.handleStoredMessages();
-        here.await(Notice.Refused.class::isInstance, SOON);
+        here.await(Notice.Refused.class::isInstance, Await.DEADLINE);
         relay.bring();
         assertThat(there.told())
                 .filteredOn(told -> told.notice() instanceof Notice.VoteCast)
@@ -157,10 +158,10 @@ final class SharedChatTest {
         interceptor.before("Fence", leading::close);
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading.handleStoredMessages();
-        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
         says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
         leading.handleStoredMessages();
-        here.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.PAUSED, SOON);
+        here.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.PAUSED, Await.DEADLINE);
     }
 
     private void stopsBeforeTheNextStep() throws InterruptedException {
@@ -168,7 +169,7 @@ final class SharedChatTest {
         here.await(
                 notice -> notice instanceof Notice.RunChanged run
                         && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()),
-                SOON);
+                Await.DEADLINE);
         assertThat(cluster.acts()).hasSize(1);
     }
 

@@ -153,7 +153,7 @@ final class SmallQuestionsTest {
                     "etcdctl member list")) {
                 room.hears(room.said("alice", talk, Manner.OVERHEARD));
             }
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
             assertThat(room.texts()).isEmpty();
         }
     }

@@ -103,7 +103,7 @@ final class StopsTest {
             room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                     && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()));
             assertThat(room.cluster.acts()).hasSize(1);
-            assertThat(room.left()).isEmpty();
+            room.awaitEmptyInbox();
         }
     }
 

@@ -2,11 +2,13 @@ package dev.quorate.runbooks.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Nights that are too rare for the usual count. Each names words of the bot, so that it fails if a change of the
 /// generator makes it another night.
+@Tag("slow")
 class HardNightsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """

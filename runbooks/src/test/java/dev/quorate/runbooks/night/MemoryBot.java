@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 
 /// One process of the bot, with a console. Its threads run only when they are given a turn, so dropping it is a kill.
 final class MemoryBot implements ChatPort.Live {
+    static final String THREAD = "night";
+
     private static final String ROOM = "console:ops";
     private static final int BRIEF = 8;
     private static final Roster PEOPLE = new Roster(Stream.of("alice", "bob", "carol")
@@ -60,7 +62,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     void handle(String person, String words) {
-        run(() -> engine.handle(new Incoming(account(person), new Place(ROOM, "night"), words)));
+        run(() -> engine.handle(new Incoming(account(person), new Place(ROOM, THREAD), words)));
     }
 
     private void run(Runnable work) {
@@ -105,11 +107,19 @@ final class MemoryBot implements ChatPort.Live {
                         && shownCards.add(card.run().value())) {
                     var id = plan.digest().brief();
                     room.accept(new Line(
-                            "plan", id, 0, "waiting", plan.title(), plan.steps().size(), plan.remarks()));
+                            "plan",
+                            THREAD,
+                            id,
+                            0,
+                            "waiting",
+                            plan.title(),
+                            plan.steps().size(),
+                            card.request().rule().approvals(),
+                            plan.remarks()));
                 }
             }
             case Notice.StepChanged(_, var plan, var mark, var state, var text) ->
-                room.accept(new Line("step", brief(plan), mark.step(), state.word(), text, 0, List.of()));
+                room.accept(new Line("step", THREAD, brief(plan), mark.step(), state.word(), text, 0, 0, List.of()));
             case Notice.RunChanged(_, var plan, var state, var text) -> post("run", plan, state.word(), text);
             case Notice.VoteCast vote ->
                 post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text());
@@ -132,7 +142,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     private void post(String kind, String plan, String state, String text) {
-        room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of()));
+        room.accept(new Line(kind, THREAD, brief(plan), 0, state, text, 0, 0, List.of()));
     }
 
     private static String word(boolean isHealthy) {

@@ -113,8 +113,14 @@ final class MemoryStage implements Stage {
     }
 
     @Override
-    public void say(String person, String words) {
+    public String say(String person, String words) {
         bot.handle(person, words);
+        return MemoryBot.THREAD;
+    }
+
+    @Override
+    public Optional<Line> hearUnread(Duration simulatedPause) {
+        return hear(simulatedPause);
     }
 
     /// A simulated step takes no time, so the client also writes at each line.

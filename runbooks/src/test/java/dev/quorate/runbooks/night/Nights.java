@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 
 /// One job of `deploy/testbed/nights`. Jobs share a folder, and whoever first makes a night's file in `begun` plays it.
 ///
+/// - `time`: no night begins that would end later, judging by the mean of those before it
 /// - `keepsAll`: whether the transcript of a night that passes is kept too
-public record Nights(Path folder, long firstSeed, long count, boolean keepsAll) {
+public record Nights(Path folder, long firstSeed, long count, Duration time, boolean keepsAll) {
     private enum Result {
         KEPT("kept"),
         VIOLATED("FAILED"),
@@ -38,19 +39,28 @@ public record Nights(Path folder, long firstSeed, long count, boolean keepsAll) 
                 Path.of(arguments[0]),
                 Long.parseLong(arguments[1]),
                 Long.parseLong(arguments[2]),
-                arguments[3].equals("yes"));
+                Duration.ofMinutes(Long.parseLong(arguments[3])),
+                arguments[4].equals("yes"));
     }
 
     /// `replay` is the command that plays on this kind of stage.
     public void playOn(Function<Night, Stage> stages, String replay) throws IOException {
-        for (var seed = firstSeed; seed < firstSeed + count; seed++) {
+        var spent = Duration.ZERO;
+        var done = 0;
+        for (var seed = firstSeed; seed < firstSeed + count && hasTimeAfter(done, spent); seed++) {
             if (claim(seed)) {
                 var night = Night.draw(seed);
                 var began = System.nanoTime();
                 var played = play(night, stages);
                 report(night, played, Duration.ofNanos(System.nanoTime() - began), replay);
+                spent = spent.plusNanos(System.nanoTime() - began);
+                done++;
             }
         }
+    }
+
+    boolean hasTimeAfter(int nights, Duration spent) {
+        return nights == 0 || spent.plus(spent.dividedBy(nights)).compareTo(time) <= 0;
     }
 
     /// Where a stage may write a log of its own. It is kept with the transcript.

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,9 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /// Plays `nights.count` nights in memory, from the seed `nights.seed` on. That may be several seeds, with commas.
 @Tag("slow")
+@Tag("simulations")
 class NightsTest {
     private static final int USUAL_COUNT = 150;
-    private static final int COUNT = Integer.getInteger("nights.count", USUAL_COUNT);
+    private static final int COUNT = Sample.size("nights.count", 10, USUAL_COUNT);
     private static final String FIRST_SEEDS = System.getProperty("nights.seed", "1");
     private static final Path TRANSCRIPTS = Path.of("target", "nights");
 
@@ -88,8 +90,7 @@ class NightsTest {
     private String describeFailures() {
         System.out.println("These nights failed; their transcripts are in " + TRANSCRIPTS + ":\n" + list(failures));
         var first = failures.firstKey();
-        return play(first) + "\nReplay it with: mvn -pl runbooks -am test -Dtest=NightsTest -Dtest.mustExist=false"
-                + " -Dnights.count=1 -Dnights.seed=" + first;
+        return play(first) + "\nReplay it with: deploy/test NightsTest -Dnights.count=1 -Dnights.seed=" + first;
     }
 
     private static String list(Map<?, ?> values) {

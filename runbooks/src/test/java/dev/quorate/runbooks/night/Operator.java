@@ -31,7 +31,7 @@ public final class Operator {
         this.night = night;
         this.stage = stage;
         room = new Room(stage);
-        room.awaitSilence();
+        room.readUnread();
         judge = new Judge(stage.inspect());
         faults = new Faults(stage, room, judge, events);
         runs = new Runs(stage.clusterName(), room, faults, events);
@@ -46,7 +46,7 @@ public final class Operator {
                 .ifPresent(past -> events.add("past " + past.operation() + ": " + outcomeOf(runs.ask(prepare(past)))));
         saveSnapshot();
         stage.copyDisks();
-        room.awaitSilence();
+        room.readUnread();
         var answer = operate();
         events.add("outcome: " + outcomeOf(answer));
         faults.strikeRest();
@@ -75,7 +75,7 @@ public final class Operator {
 
     private void saveSnapshot() {
         var _ = runs.ask(Operation.SNAPSHOT.words(night.cluster(), 1));
-        room.awaitSilence();
+        room.readUnread();
     }
 
     /// Gives the task its reason, and returns the words that ask for it.
@@ -99,7 +99,7 @@ public final class Operator {
         if (runs.open().isEmpty()) {
             return answer;
         }
-        room.awaitSilence();
+        room.readUnread();
         faults.strike(Moment.HALTED, ALL);
         var order = night.stop()
                 .filter(_ ->
@@ -149,7 +149,7 @@ public final class Operator {
     private List<Instruction> diagnose() {
         room.say("alice", "diagnose");
         return room.await(
-                        line -> line.kind().equals("health")
+                        line -> room.isAnswer(line, "health")
                                 && (line.text().startsWith(stage.clusterName())
                                         || line.text().startsWith("I cannot")),
                         Runs.ANSWER)

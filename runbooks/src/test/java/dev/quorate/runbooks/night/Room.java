@@ -5,16 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The chat of a stage, with a transcript.
 final class Room {
     /// A bot that says more than this in one night will never stop.
     private static final int MOST_LINES = 20_000;
 
-    private static final Duration SILENCE = Duration.ofSeconds(3);
+    private static final Duration TYPING = Duration.ofSeconds(3);
 
     private final Stage stage;
     private final List<String> transcript = new ArrayList<>();
+    private String thread = "";
     private int heard;
     private boolean hasBotActed;
 
@@ -22,25 +24,38 @@ final class Room {
         this.stage = stage;
     }
 
-    /// Waits for silence first, so that the next line is an answer.
+    /// Reads what has been posted first.
     void say(String person, String words) {
-        awaitSilence();
+        readUnread();
         interrupt(person, words);
     }
 
     void interrupt(String person, String words) {
         note(person + "> " + words);
-        stage.say(person, words);
+        thread = stage.say(person, words);
     }
 
-    void awaitSilence() {
-        var _ = await(_ -> false, SILENCE);
+    /// Whether the line answers the last words, and is of one of these kinds.
+    boolean isAnswer(Line line, String... kinds) {
+        return line.thread().equals(thread) && List.of(kinds).contains(line.kind());
+    }
+
+    void readUnread() {
+        var _ = findUnread(_ -> false, TYPING);
+    }
+
+    Optional<Line> findUnread(Predicate<Line> fits, Duration simulatedPause) {
+        return find(fits, () -> stage.hearUnread(simulatedPause));
     }
 
     /// Returns the next line that fits, or nothing after a silence of this length.
     Optional<Line> await(Predicate<Line> fits, Duration patience) {
+        return find(fits, () -> stage.hear(patience));
+    }
+
+    private Optional<Line> find(Predicate<Line> fits, Supplier<Optional<Line>> next) {
         while (true) {
-            var line = stage.hear(patience);
+            var line = next.get();
             line.ifPresent(this::record);
             if (line.isEmpty() || fits.test(line.get())) {
                 return line;

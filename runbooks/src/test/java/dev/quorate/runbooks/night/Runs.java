@@ -13,6 +13,7 @@ final class Runs {
     private static final int MOST_WAITS = 12;
 
     static final Duration ANSWER = Duration.ofMinutes(3);
+    private static final Duration BETWEEN_VOTES = Duration.ofSeconds(2);
     /// Longer than any step waits.
     private static final Duration STEP = Duration.ofMinutes(11);
     /// How long it takes to notice that the bot's disk is full.
@@ -56,7 +57,7 @@ final class Runs {
     /// Returns the refusal, or the line with which the run halts or ends.
     Optional<Line> ask(String words, Optional<Night.Stop> stopping) {
         room.say("alice", words + " because it is time");
-        var answer = room.await(line -> Set.of("plan", "refusal", "error").contains(line.kind()), ANSWER);
+        var answer = room.await(line -> room.isAnswer(line, "plan", "refusal", "error"), ANSWER);
         if (answer.filter(line -> line.kind().equals("plan")).isPresent()) {
             stop = stopping;
             open = answer;
@@ -74,11 +75,14 @@ final class Runs {
 
     /// Returns the run's first line, if it has come already.
     private Optional<Line> approve(Line plan) {
-        room.awaitSilence();
-        for (var person : List.of("bob", "carol")) {
+        room.readUnread();
+        for (var person : List.of("bob", "carol").subList(0, plan.missing())) {
             room.interrupt(person, "approve " + plan.plan() + " on " + cluster + " because I agree");
-            var vote = room.await(line -> Set.of("vote", "refusal", "error").contains(line.kind()), ANSWER);
-            var begun = vote.flatMap(_ -> room.await(line -> line.kind().equals("run"), Duration.ofSeconds(2)));
+            var vote =
+                    room.await(line -> room.isAnswer(line, "vote", "refusal", "error") || goesOn(plan, line), ANSWER);
+            var begun = vote.flatMap(answer -> goesOn(plan, answer)
+                    ? vote
+                    : room.findUnread(line -> line.kind().equals("run"), BETWEEN_VOTES));
             if (vote.isEmpty() || begun.isPresent()) {
                 return begun;
             }
@@ -94,7 +98,8 @@ final class Runs {
         for (var person : List.of("bob", "carol", "alice")) {
             if (answer.filter(line -> !line.text().contains("To agree, say")).isEmpty()) {
                 room.say(person, words);
-                answer = room.await(line -> Set.of("run", "refusal", "error").contains(line.kind()), ANSWER);
+                answer = room.await(
+                        line -> room.isAnswer(line, "run", "refusal", "error") || goesOn(plan, line), ANSWER);
             }
         }
         if (answer.filter(line -> line.kind().equals("run")).isEmpty()) {
@@ -102,6 +107,13 @@ final class Runs {
         }
         events.add("order: " + words.split(" ", 2)[0]);
         return atRest(answer.filter(Runs::isAtRest).or(() -> follow(plan)));
+    }
+
+    /// The run's own thread may show the effect of a vote or an order before the answer comes.
+    private static boolean goesOn(Line plan, Line line) {
+        return line.kind().equals("run")
+                && line.plan().equals(plan.plan())
+                && (line.state().equals("running") || OVER.contains(line.state()));
     }
 
     private Optional<Line> atRest(Optional<Line> rest) {

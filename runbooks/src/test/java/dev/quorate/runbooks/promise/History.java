@@ -19,6 +19,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,6 @@ import java.util.function.BooleanSupplier;
 /// The random events that one seed produces for one cluster, on the real engine with the rehearsal ports.
 final class History implements AutoCloseable {
     private static final Duration EXPIRES = Duration.ofMinutes(15);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> HUMANS = List.of("alice", "bob", "carol", "dave");
     private static final Map<String, String> ROOMS = Map.of("slack", "slack:C1", "unix", "console:ops");
 
@@ -301,7 +301,7 @@ final class History implements AutoCloseable {
     }
 
     private void ends() {
-        if (!engine.park(PATIENCE)) {
+        if (!engine.park(Await.DEADLINE)) {
             throw new IllegalStateException("it does not end");
         }
         engine.close();
@@ -427,10 +427,11 @@ final class History implements AutoCloseable {
         }
     }
 
+    /// Polls a hundred times as often as Await does, because every move of every history waits here.
     private void await(BooleanSupplier isSo) {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+        var began = System.nanoTime();
         while (!isSo.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
+            if (System.nanoTime() - began > Await.DEADLINE.toNanos()) {
                 throw new IllegalStateException("it does not come to rest\n" + String.join("\n", told));
             }
             LockSupport.parkNanos(20_000);

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.promise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,8 +14,9 @@ import org.junit.jupiter.api.Test;
 /// No plan runs without two different people who both could read it and whose last word was yes, in as many random
 /// histories as `histories` says, from the seed `histories.first` on.
 @Tag("slow")
+@Tag("simulations")
 class TwoPeopleHistoriesTest {
-    private static final long HISTORIES = Long.getLong("histories", 300);
+    private static final long HISTORIES = Sample.size("histories", 100, 1_000);
     private static final int ENOUGH = 3;
     private static final long FIRST = Long.getLong("histories.first", 1);
 

@@ -7,6 +7,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class EngineTest {
             var plan = bot.plan(ASK);
             var told = bot.told();
             bot.says(new Account("slack", "U1"), "approve " + plan);
-            bot.chat.await(_ -> bot.told() > told, Duration.ofSeconds(20));
+            bot.chat.await(_ -> bot.told() > told, Await.DEADLINE);
             assertThat(bot.chat.told().get(told).notice().text()).contains("approve their own plan");
             assertThat(bot.refusal("dave", "approve " + plan)).contains("dave is not in etcd-oncall.");
             nothingWasDone(bot);

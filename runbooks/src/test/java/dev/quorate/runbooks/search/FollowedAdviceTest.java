@@ -7,6 +7,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.testing.Sample;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /// types what the answers propose. Afterwards the cluster must have every acknowledged write of the most advanced
 /// copy. `-Dsearch.histories=N` runs more histories.
 @Tag("slow")
+@Tag("simulations")
 class FollowedAdviceTest {
     private static final Pattern PROPOSED =
             Pattern.compile("`((?:recover cluster from|replace member) 10\\.0\\.1\\.\\d)`");
@@ -40,7 +42,7 @@ class FollowedAdviceTest {
 
     @Test
     void whoever_follows_the_answers_keeps_the_furthest_copy_of_the_data() {
-        var histories = Integer.getInteger("search.histories", 1_000);
+        var histories = Sample.size("search.histories", 60, 1_000);
         var healed = 0;
         // These two seeds found joint starts that overwrote another history.
         lives(626);

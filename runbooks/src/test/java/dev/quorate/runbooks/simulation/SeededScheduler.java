@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.simulation;
 
-import java.time.Duration;
+import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -10,7 +10,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
 
 /// Runs the threads of one bot process one at a time, on the thread that calls `take`, in an order drawn from the
 /// seed. The bot's virtual threads inherit the scheduler of the thread that created them, so the bot need not know. A
@@ -19,8 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 /// Java has no public way to give a virtual thread a scheduler, so its builder is opened. The build passes
 /// `--add-opens java.base/java.lang=ALL-UNNAMED` for this package.
 public final class SeededScheduler implements Executor {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
     private final Queue<Runnable> arriving = new ConcurrentLinkedQueue<>();
     private final List<Runnable> ready = new ArrayList<>();
     /// The turns that have ended at a monitor, or have yielded, and have not arrived again.
@@ -69,10 +66,7 @@ public final class SeededScheduler implements Executor {
     /// The JVM hands a free monitor to a waiting thread in real time, and simulated time must not pass meanwhile.
     /// Returns whether a thread has become ready.
     public boolean awaitMonitors() {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!blocked.isEmpty() && arriving.isEmpty() && System.nanoTime() < deadline) {
-            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
-        }
+        Await.until("a monitor for a blocked thread", () -> blocked.isEmpty() || !arriving.isEmpty());
         return !arriving.isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Sample;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,8 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// one that `simulation.draw` names. A seed that breaks one is repeated with
 /// `-Dsimulation.first=SEED -Dsimulation.seeds=1`, and then kept in seeds.txt together with its draw.
 @Tag("slow")
+@Tag("simulations")
 class SimulationTest {
-    private static final long SEEDS = Long.getLong("simulation.seeds", 1000);
+    private static final long SEEDS = Sample.size("simulation.seeds", 40, 2_000);
     private static final long FIRST = Long.getLong("simulation.first", 1);
     private static final SeedVersion DRAW = SeedVersion.of(System.getProperty("simulation.draw", "probing"));
 

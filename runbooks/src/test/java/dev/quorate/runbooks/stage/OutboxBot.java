@@ -12,7 +12,6 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Outbox.OutboxEntry;
@@ -27,6 +26,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -44,7 +43,6 @@ import java.util.function.UnaryOperator;
 /// change its people and what is known about their accounts.
 public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     public static final String ROOM = "slack:C1";
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     public final SettableClock clock = new SettableClock(RehearsalBot.START);
     public final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
@@ -76,6 +74,7 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     private final Store store;
     private Engine engine;
     private int said;
+    private volatile boolean dead;
 
     public OutboxBot() {
         this(store -> store);
@@ -111,11 +110,12 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     /// Kills the bot without notice.
     public void dies() {
         engine.close();
+        dead = true;
     }
 
     /// Shuts down cleanly, and waits until no run is executing.
     public void parks() {
-        engine.park(SOON);
+        engine.park(Await.DEADLINE);
     }
 
     public void returns() {
@@ -124,6 +124,7 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
 
     public void returns(Continuity continuity) {
         engine = opened();
+        dead = false;
         engine.recover(continuity);
     }
 
@@ -133,8 +134,8 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     @Override
-    public synchronized void collect() {
-        notifyAll();
+    public void collect() {
+        // Tests read the outbox themselves.
     }
 
     @Override
@@ -185,7 +186,7 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
         hears(incoming);
         if (text.matches("(approve|deny|stop|resume|retry|abort)\\b.*")) {
             // An accepted command gets no reply of its own. The run's thread reports it.
-            var _ = left();
+            Await.until("the handling of `" + text + "`", () -> dead || isDone(incoming) || hasFailed(incoming));
             if (outboxEntries().stream()
                     .noneMatch(outboxEntry -> outboxEntry.place().equals(incoming.place()))) {
                 await(_ -> outboxEntries().size() > before);
@@ -197,6 +198,18 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
 
     public Notice reply(String who, String text) throws InterruptedException {
         return reply(who, text, Manner.ADDRESSED);
+    }
+
+    private boolean isDone(Incoming incoming) {
+        return store.inbox().left(clock.now()).stream()
+                .noneMatch(left -> left.incoming().place().equals(incoming.place()));
+    }
+
+    /// A message at which the store failed stays in the inbox until the next tick.
+    private boolean hasFailed(Incoming incoming) {
+        return outboxEntries().stream()
+                .anyMatch(told -> told.place().equals(incoming.place())
+                        && told.notice().text().startsWith("My own database (not etcd's) failed"));
     }
 
     /// Asks for a replacement and returns the plan's digest as posted.
@@ -215,37 +228,36 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
                 && !run.text().startsWith("heard: "));
     }
 
-    public synchronized Notice await(Predicate<Outgoing> fits) throws InterruptedException {
-        var deadline = System.nanoTime() + SOON.toNanos();
-        while (System.nanoTime() < deadline) {
-            var found = outboxEntries().stream().filter(fits).findFirst();
-            if (found.isPresent()) {
-                return found.get().notice();
+    public Notice await(Predicate<Outgoing> fits) throws InterruptedException {
+        try {
+            return Await.value(
+                            "a notice",
+                            () -> outboxEntries().stream().filter(fits).findFirst())
+                    .notice();
+        } catch (AssertionError e) {
+            if (!Thread.interrupted()) {
+                throw new IllegalStateException("nothing of the kind among:\n" + texts(), e);
             }
-            wait(50);
         }
-        throw new IllegalStateException("nothing of the kind among:\n" + texts());
+        throw new InterruptedException();
     }
 
     /// Waits in real time for a condition that no outbox entry reports.
     public void await(BooleanSupplier condition) {
-        var deadline = System.nanoTime() + SOON.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("it did not come to that; the record has\n" + record());
-            }
-            LockSupport.parkNanos(1_000_000);
+        try {
+            Await.until("a condition", condition::getAsBoolean);
+        } catch (AssertionError e) {
+            throw new IllegalStateException("it did not come to that; the record has\n" + record(), e);
         }
     }
 
-    /// What is still to be done, once the engine has had the time to do it.
-    public List<Inbox.Left> left() {
-        var left = store.inbox().left(clock.now());
-        for (var tries = 0; tries < 500 && !left.isEmpty(); tries++) {
-            LockSupport.parkNanos(10_000_000);
-            left = store.inbox().left(clock.now());
+    /// Waits until the engine is done with every message.
+    public void awaitEmptyInbox() {
+        try {
+            Await.until("an empty inbox", () -> store.inbox().left(clock.now()).isEmpty());
+        } catch (AssertionError e) {
+            throw new AssertionError("still to be done: " + store.inbox().left(clock.now()), e);
         }
-        return left;
     }
 
     public List<Outgoing> outboxEntries() {

@@ -25,6 +25,7 @@ import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +43,6 @@ public final class RehearsalBot implements AutoCloseable {
     private static final RunState[] AT_REST = {
         RunState.STOPPED, RunState.NEEDS_PERSON, RunState.DONE, RunState.FAILED, RunState.VOID
     };
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     public final SettableClock clock = new SettableClock(START);
     public final SimulatedCluster cluster;
@@ -126,7 +126,7 @@ public final class RehearsalBot implements AutoCloseable {
     public Notice reply(String who, String text) throws InterruptedException {
         says(who, text);
         var thread = "t" + said;
-        chat.await(_ -> firstIn(thread).isPresent(), SOON);
+        chat.await(_ -> firstIn(thread).isPresent(), Await.DEADLINE);
         return firstIn(thread).orElseThrow();
     }
 
@@ -178,13 +178,13 @@ public final class RehearsalBot implements AutoCloseable {
 
     public Notice awaits(RunState... states) throws InterruptedException {
         var wanted = Set.of(states);
-        return chat.await(found -> isInState(found, wanted), SOON);
+        return chat.await(found -> isInState(found, wanted), Await.DEADLINE);
     }
 
     /// Like `awaits`, but skips the first `told` notices.
     public Notice awaitsAfter(int told, RunState... states) throws InterruptedException {
         var wanted = Set.of(states);
-        chat.await(_ -> after(told, wanted).isPresent(), SOON);
+        chat.await(_ -> after(told, wanted).isPresent(), Await.DEADLINE);
         return after(told, wanted).orElseThrow();
     }
 
@@ -210,7 +210,7 @@ public final class RehearsalBot implements AutoCloseable {
     /// Sends `stop` and waits until it is recorded. Use it while the bot is held up.
     public void stops(String who) throws InterruptedException {
         says(who, "stop");
-        chat.await(found -> found.text().contains("asked to stop"), SOON);
+        chat.await(found -> found.text().contains("asked to stop"), Await.DEADLINE);
     }
 
     public void tick() {
@@ -240,7 +240,7 @@ public final class RehearsalBot implements AutoCloseable {
     /// Moves the leadership to the member on this host, without the bot's knowledge.
     public void leads(int number) {
         var from = cluster.inventory(List.of()).endpoints().get(leading() - 1);
-        var _ = cluster.call(new EtcdCall.MoveLeader(cluster.memberOn(number)), from, SOON);
+        var _ = cluster.call(new EtcdCall.MoveLeader(cluster.memberOn(number)), from, Await.DEADLINE);
     }
 
     /// Returns the actions that took effect, without members and hosts: `Fence RemoveMember AddLearner`.

@@ -25,6 +25,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -44,7 +44,6 @@ public final class ThreeChatBot implements AutoCloseable {
     public static final String DISCORD = "discord:1";
     public static final String CONSOLE = "console:ops";
     public static final List<String> ROOMS = List.of(SLACK, DISCORD, CONSOLE);
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     /// Returns why an account may not decide. Called each time that its chat is asked.
     public interface Eligibility {
@@ -199,16 +198,14 @@ public final class ThreeChatBot implements AutoCloseable {
     }
 
     public Outgoing await(String chat, Predicate<Outgoing> fits) {
-        var deadline = System.nanoTime() + SOON.toNanos();
-        while (System.nanoTime() < deadline) {
-            var found = told(chat).stream().filter(fits).findFirst();
-            if (found.isPresent()) {
-                return found.get();
-            }
-            LockSupport.parkNanos(5_000_000);
+        try {
+            return Await.value(
+                    "a notice in " + chat,
+                    () -> told(chat).stream().filter(fits).findFirst());
+        } catch (AssertionError e) {
+            var texts = told(chat).stream().map(told -> told.notice().text()).toList();
+            throw new IllegalStateException("nothing of the kind in " + chat + " among " + texts, e);
         }
-        throw new IllegalStateException("nothing of the kind in " + chat + " among "
-                + told(chat).stream().map(told -> told.notice().text()).toList());
     }
 
     /// Waits until the card at the console shows this state. The console is notified last, because outbox entries are

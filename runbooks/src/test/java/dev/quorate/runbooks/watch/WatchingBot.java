@@ -19,6 +19,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
@@ -37,9 +38,7 @@ import java.util.stream.Stream;
 
 /// A bot with one room, whose watch looks when the test lets time pass.
 final class WatchingBot implements AutoCloseable {
-
     private static final String ROOM = "console:ops";
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     /// `hosts` can hold a run up.
     record Site(SimulatedCluster cluster, Gauges etcd, PortInterceptor hosts) {}
@@ -120,7 +119,7 @@ final class WatchingBot implements AutoCloseable {
                 .filter(told -> told.place().equals(place))
                 .map(ScriptedChat.Told::notice)
                 .findFirst();
-        chat.await(_ -> first.get().isPresent(), SOON);
+        chat.await(_ -> first.get().isPresent(), Await.DEADLINE);
         return first.get().orElseThrow();
     }
 
@@ -137,7 +136,7 @@ final class WatchingBot implements AutoCloseable {
     void runsUntil(String ask, RunState state) throws InterruptedException {
         var card = ((Notice.CardShown) reply("alice", ask + " because it is time")).card();
         says("bob", "approve " + card.request().plan().digest().brief());
-        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == state, SOON);
+        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == state, Await.DEADLINE);
     }
 
     List<Notice.Incident> told() {

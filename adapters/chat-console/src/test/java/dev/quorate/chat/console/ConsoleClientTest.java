@@ -6,6 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -14,14 +15,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `quorate chat -c`, against a real socket.
 final class ConsoleClientTest {
-    private static final Duration NEVER_SO_LONG = Duration.ofSeconds(20);
-
     @TempDir
     Path directory;
 
@@ -243,7 +241,7 @@ final class ConsoleClientTest {
         try (var again = new ConsoleFixture(socket(), false, Peer::byKernel, Samples.AT.plusSeconds(5))) {
             again.tell("console:ops", Samples.changed(RunState.RUNNING));
             again.tell("console:ops", Samples.changed(RunState.DONE));
-            assertThat(client.get(NEVER_SO_LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo(0);
+            assertThat(Await.result("the exit code", client)).isEqualTo(0);
         }
         assertThat(out()).contains("paused: ", "running: ", "done: ");
         assertThat(err()).contains("the bot went away").contains("the bot is back");
@@ -256,7 +254,7 @@ final class ConsoleClientTest {
         fixture.nextReceived();
         fixture.close();
         try (var again = new ConsoleFixture(socket(), false, Peer::byKernel, Samples.AT.plusSeconds(5))) {
-            assertThat(client.get(NEVER_SO_LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo(3);
+            assertThat(Await.result("the exit code", client)).isEqualTo(3);
             assertThat(again.heard).isEmpty();
         }
         assertThat(err()).contains("restarted before it answered");
@@ -281,7 +279,7 @@ final class ConsoleClientTest {
                 Duration.ofMillis(10)));
         fixture.nextReceived();
         fixture.close();
-        assertThat(client.get(NEVER_SO_LONG.toSeconds(), TimeUnit.SECONDS)).isEqualTo(3);
+        assertThat(Await.result("the exit code", client)).isEqualTo(3);
         assertThat(err()).contains("did not come back");
     }
 
@@ -342,7 +340,7 @@ final class ConsoleClientTest {
                 false,
                 false,
                 Optional.empty(),
-                ClientOptions.RECONNECT_TIMEOUT);
+                Await.DEADLINE);
     }
 
     private static ClientOptions with(ClientOptions options, Optional<String> room, Optional<String> as) {

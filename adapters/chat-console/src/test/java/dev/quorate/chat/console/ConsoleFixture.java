@@ -1,12 +1,11 @@
 package dev.quorate.chat.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,14 +14,11 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// A bot behind a socket, with a scripted engine. `on` sets the answer to a line, posted in the same place.
 final class ConsoleFixture implements AutoCloseable, MessageHandler {
-    static final long TIMEOUT_SECONDS = 10;
-
     final ConsoleChat chat;
     final BlockingQueue<Incoming> heard = new LinkedBlockingQueue<>();
     private final Path socket;
@@ -67,10 +63,8 @@ final class ConsoleFixture implements AutoCloseable, MessageHandler {
         heard.add(incoming);
     }
 
-    Incoming nextReceived() throws InterruptedException {
-        var incoming = heard.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        assertThat(incoming).as("something was heard").isNotNull();
-        return incoming;
+    Incoming nextReceived() {
+        return Await.next("something heard", heard);
     }
 
     void tell(String room, Notice notice) {

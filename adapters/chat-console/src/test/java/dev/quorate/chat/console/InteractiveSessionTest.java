@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jline.terminal.Size;
 import org.jline.terminal.impl.LineDisciplineTerminal;
@@ -51,7 +51,7 @@ final class InteractiveSessionTest {
         type("health\r");
         screen.await("\u001b[32m02:11:40 UTC healthy: 3 of 3 voters");
         type("\u0004");
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(0);
+        assertThat(Await.result("the exit code", client)).isEqualTo(0);
     }
 
     @Test
@@ -66,7 +66,7 @@ final class InteractiveSessionTest {
         type("lth\r");
         assertThat(fixture.nextReceived().text()).isEqualTo("health");
         type("\u0004");
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(0);
+        assertThat(Await.result("the exit code", client)).isEqualTo(0);
     }
 
     @Test
@@ -81,7 +81,7 @@ final class InteractiveSessionTest {
         type("stop\r");
         assertThat(fixture.nextReceived().text()).isEqualTo("stop");
         type("\u0004");
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(0);
+        assertThat(Await.result("the exit code", client)).isEqualTo(0);
     }
 
     @Test
@@ -96,7 +96,7 @@ final class InteractiveSessionTest {
         type("\u0015why! not\r");
         assertThat(fixture.nextReceived().text()).isEqualTo("why! not");
         type("\u0004");
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(0);
+        assertThat(Await.result("the exit code", client)).isEqualTo(0);
         assertThat(Files.readString(history)).contains("why! not");
     }
 
@@ -109,7 +109,7 @@ final class InteractiveSessionTest {
         fixture.tell("console:ops", Samples.step(2, Notice.StepState.STARTED));
         screen.await("step 2 of 3: Remove member 1609b5a3a078c227, ");
         type("\u0004");
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(0);
+        assertThat(Await.result("the exit code", client)).isEqualTo(0);
     }
 
     @Test
@@ -118,7 +118,7 @@ final class InteractiveSessionTest {
         screen.await("quorate> ");
         screen.await("You are ");
         fixture.close();
-        assertThat(client.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(3);
+        assertThat(Await.result("the exit code", client)).isEqualTo(3);
         screen.await("The bot did not come back");
     }
 
@@ -147,32 +147,19 @@ final class InteractiveSessionTest {
 
     /// What was written to the terminal so far.
     private static final class Screen extends ByteArrayOutputStream {
-        @Override
-        public synchronized void write(int b) {
-            super.write(b);
-            notifyAll();
-        }
-
-        @Override
-        public synchronized void write(byte[] bytes, int from, int count) {
-            super.write(bytes, from, count);
-            notifyAll();
-        }
-
-        void await(String text) throws InterruptedException {
+        void await(String text) {
             await(text, 1);
         }
 
-        void awaitTwice(String text) throws InterruptedException {
+        void awaitTwice(String text) {
             await(text, 2);
         }
 
-        private synchronized void await(String text, int times) throws InterruptedException {
-            var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(ConsoleFixture.TIMEOUT_SECONDS);
-            while (toString(StandardCharsets.UTF_8).split(Pattern.quote(text), -1).length <= times) {
-                var left = deadline - System.nanoTime();
-                assertThat(left).as("waiting for %s in %s", text, this).isPositive();
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+        private void await(String text, int times) {
+            try {
+                Await.until(text, () -> toString(StandardCharsets.UTF_8).split(Pattern.quote(text), -1).length > times);
+            } catch (AssertionError e) {
+                throw new AssertionError("the screen shows: " + toString(StandardCharsets.UTF_8), e);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.quorate.chat.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -62,7 +63,7 @@ final class RawClient implements AutoCloseable {
     LineInput.Read read() throws Exception {
         var reading = new FutureTask<>(input::next);
         Thread.ofVirtual().start(reading);
-        return reading.get(ConsoleFixture.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return reading.get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Override

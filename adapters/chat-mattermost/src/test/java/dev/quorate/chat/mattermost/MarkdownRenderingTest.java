@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulations")
 class MarkdownRenderingTest extends RenderingContract<Message> {
     /// A fenced block, an escape that all clients know, an entity, or a span of code: whichever begins first.
     private static final Pattern LITERAL =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
@@ -14,6 +13,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,7 +46,7 @@ final class HttpChatTest {
                             chat.collect();
                         },
                         Menus.NONE);
-                Waiting.until(
+                Await.until(
                         "ready",
                         () -> chat.reach()
                                 .filter(ConnectionState.Ready.class::isInstance)
@@ -54,7 +54,7 @@ final class HttpChatTest {
                 slack.deliverTo(URI.create("http://127.0.0.1:" + listen.getPort()), SECRET);
                 slack.person("U024BE7LH").mentions(CHANNEL, "help");
 
-                Waiting.until("an answer", () -> !slack.whispers(CHANNEL).isEmpty());
+                Await.until("an answer", () -> !slack.whispers(CHANNEL).isEmpty());
                 slack.awaitAcknowledgements();
             }
             assertThat(slack.whispers(CHANNEL)).singleElement().satisfies(whisper -> {

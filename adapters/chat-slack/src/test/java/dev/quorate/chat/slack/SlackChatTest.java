@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Request;
@@ -27,12 +26,13 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,6 @@ final class SlackChatTest {
     private static final String CHANNEL = "C024BE91L";
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Url VIA = new Url("http", "10.0.1.1", 2379);
-    private static final Duration AT_MOST = Duration.ofSeconds(60);
 
     private final Store store = new MemoryJournal().store();
     private final List<Entry> entries = new ArrayList<>();
@@ -53,13 +52,10 @@ final class SlackChatTest {
         var clock = new WallClock();
         try (var slack = FakeSlack.start(clock)) {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");
-            var settings = new Settings(
-                    slack.apiUrl(),
-                    new Token(FakeSlack.BOT_TOKEN),
-                    new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
 
             try (var chat = new SlackChat(
-                    settings, new RemoteChat.Needs(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
+                    settings(slack),
+                    new RemoteChat.Needs(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
                 chat.start(_ -> {}, Menus.NONE);
                 run(chat);
                 await();
@@ -69,6 +65,33 @@ final class SlackChatTest {
             assertThat(slack.violations()).isEmpty();
             reads(transcript);
         }
+    }
+
+    @Test
+    void a_command_is_acknowledged_while_the_store_is_still_busy_with_it() throws Exception {
+        var clock = new WallClock();
+        var busy = new Semaphore(0);
+        try (var slack = FakeSlack.start(clock)) {
+            slack.channel(CHANNEL, "U024BE7LH");
+            try (var chat =
+                    new SlackChat(settings(slack), new RemoteChat.Needs(store, _ -> List.of(), _ -> VIA, clock))) {
+                chat.start(_ -> busy.acquireUninterruptibly(), Menus.NONE);
+                var command = slack.person("U024BE7LH").commands(CHANNEL, "health");
+
+                Await.until("the command at the store", busy::hasQueuedThreads);
+                command.awaitAnswer();
+                assertThat(slack.violations()).isEmpty();
+            } finally {
+                busy.release();
+            }
+        }
+    }
+
+    private static Settings settings(FakeSlack slack) {
+        return new Settings(
+                slack.apiUrl(),
+                new Token(FakeSlack.BOT_TOKEN),
+                new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
     }
 
     private static void reads(String transcript) {
@@ -98,7 +121,9 @@ final class SlackChatTest {
                         request,
                         SlackLocation.top(CHANNEL, "1712345678.000100", "U024BE7LH")
                                 .place()));
-        until(() -> store.outbox().metadata("slack", "called/" + RUN).isPresent());
+        Await.until(
+                "the call for approvers",
+                () -> store.outbox().metadata("slack", "called/" + RUN).isPresent());
         tell(
                 chat,
                 new RunEvent.Voted(new Vote.Yes(
@@ -139,14 +164,12 @@ final class SlackChatTest {
     }
 
     private void await() {
-        until(() -> store.outbox().waiting("slack", 0, 1).isEmpty() && is("picture/" + RUN, "posted"));
+        Await.until(
+                "everything told",
+                () -> store.outbox().waiting("slack", 0, 1).isEmpty() && is("picture/" + RUN, "posted"));
     }
 
     private boolean is(String key, String value) {
         return store.outbox().metadata("slack", key).filter(value::equals).isPresent();
-    }
-
-    private static void until(BooleanSupplier holds) {
-        Waiting.until("what is told to have arrived", AT_MOST, holds);
     }
 }

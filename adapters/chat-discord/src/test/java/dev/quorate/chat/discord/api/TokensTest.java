@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,23 +34,22 @@ final class TokensTest {
 
         var found = new AtomicReference<Optional<Tokens.Grant>>(Optional.empty());
         var answer = Thread.ofVirtual().start(() -> found.set(tokens.newest("11", "33")));
-        while (answer.isAlive() && answer.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
-        }
+        Await.until("an answer that waits", () -> !answer.isAlive() || answer.getState() == Thread.State.TIMED_WAITING);
         tokens.keep(SPOT, "app", "token");
         tokens.settle(SPOT);
-        answer.join();
+        assertThat(answer.join(Await.DEADLINE)).isTrue();
         assertThat(found.get()).isPresent();
     }
 
     @Test
-    void nobody_waits_for_an_acknowledgement_that_failed() throws InterruptedException {
+    void nobody_waits_for_an_acknowledgement_that_failed() {
         tokens.expect(SPOT);
         tokens.settle(SPOT);
         var asking = Thread.ofPlatform().start(() -> tokens.newest("11", "33"));
-        while (!asking.join(Duration.ofMillis(1))) {
+        Await.until("the end of the lookup", () -> {
             assertThat(asking.getState()).isNotEqualTo(Thread.State.TIMED_WAITING);
-        }
+            return !asking.isAlive();
+        });
         assertThat(tokens.newest("11", "33")).isEmpty();
     }
 }

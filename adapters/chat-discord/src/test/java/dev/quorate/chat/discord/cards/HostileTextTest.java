@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests that hostile text has no effect in Discord.
 @Tag("slow")
+@Tag("simulations")
 final class HostileTextTest extends RenderingContract<MessageCreateData> {
     private static final ComponentRendering RENDERING = new ComponentRendering();
     private static final int ROUNDS = 500;

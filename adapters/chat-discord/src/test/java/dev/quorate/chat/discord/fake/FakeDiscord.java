@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -205,8 +206,7 @@ public final class FakeDiscord implements AutoCloseable {
     }
 
     public void awaitAnswers() {
-        Waiting.until(
-                "an answer to everything", () -> interactions.all().stream().allMatch(Interaction::isAnswered));
+        Await.until("an answer to everything", () -> interactions.all().stream().allMatch(Interaction::isAnswered));
     }
 
     /// How many requests the REST API had.

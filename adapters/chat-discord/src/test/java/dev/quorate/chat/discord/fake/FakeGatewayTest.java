@@ -2,6 +2,8 @@ package dev.quorate.chat.discord.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +19,7 @@ final class FakeGatewayTest {
 
     @BeforeEach
     void start() throws InterruptedException {
-        discord = FakeDiscord.start(new WallClock());
+        discord = FakeDiscord.start(new SettableClock(new WallClock().now()));
         discord.channel(ROOM);
         bot = new RawGateway(discord);
     }
@@ -35,7 +37,7 @@ final class FakeGatewayTest {
         var last = bot.awaitEvent("GUILD_CREATE").path("s").asInt();
         discord.cutSockets();
         bot.awaitClose();
-        Waiting.until("nobody there", () -> discord.connections() == 0);
+        Await.until("nobody there", () -> discord.connections() == 0);
         discord.person(ANN).mentions(ROOM, "one");
         discord.person(ANN).writes(ROOM, "two");
         var again = new RawGateway(discord);
@@ -57,7 +59,7 @@ final class FakeGatewayTest {
         discord.faults().doubled(true);
         discord.person(ANN).mentions(ROOM, "unheard");
         discord.stage().role("55", "oncall", true);
-        Waiting.until("the role, twice", () -> bot.events().size() == 4);
+        Await.until("the role, twice", () -> bot.events().size() == 4);
         assertThat(bot.events()).containsExactly("READY", "GUILD_CREATE", "GUILD_ROLE_CREATE", "GUILD_ROLE_CREATE");
     }
 
@@ -86,7 +88,7 @@ final class FakeGatewayTest {
         for (var at = 0; at < 120; at++) {
             bot.says(1, Json.nothing());
         }
-        Waiting.until("all acknowledged", () -> bot.heard().size() == 121);
+        Await.until("all acknowledged", () -> bot.heard().size() == 121);
         assertThat(discord.violations()).isEmpty();
         bot.says(1, Json.nothing());
         assertThat(bot.awaitClose()).isEqualTo(4_008);
@@ -129,8 +131,9 @@ final class FakeGatewayTest {
         bot.awaitEvent("GUILD_CREATE");
         var asked = CommandFixture.commanded(discord, ROOM, ANN);
         bot.awaitEvent("INTERACTION_CREATE");
-        Waiting.until("a note", () -> !discord.violations().isEmpty());
-        assertThat(discord.violations()).singleElement().asString().startsWith("not answered within 3 s: ");
+        asked.age(Await.DEADLINE);
+        Await.until("a note", () -> !discord.violations().isEmpty());
+        assertThat(discord.violations()).singleElement().asString().startsWith("not answered in time: ");
         var late = CommandFixture.answers(discord, asked, Json.of("type", 5));
         assertThat(late.status()).isEqualTo(404);
         assertThat(late.code()).isEqualTo(10_062);

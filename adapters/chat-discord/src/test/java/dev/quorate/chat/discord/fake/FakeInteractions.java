@@ -11,7 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// All interactions there were. What is not answered within three seconds is noted.
+/// All interactions there were. What is not answered in time is noted.
 final class FakeInteractions implements AutoCloseable {
     private final ViolationLog violationLog;
     private final Faults faults;
@@ -45,7 +45,7 @@ final class FakeInteractions implements AutoCloseable {
             }
             if (interaction.isOverdue() && noted.add(interaction.id())) {
                 violationLog.add(
-                        "not answered within 3 s: " + interaction.payload().path("data"));
+                        "not answered in time: " + interaction.payload().path("data"));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
-import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 
 /// What goes wrong with Discord, switched on by a test. All off at first.
 public final class Faults {
@@ -24,7 +24,7 @@ public final class Faults {
     private int refusals;
     private Answer refusal = Answer.none();
     private int lostAnswers;
-    private Duration delay = Duration.ZERO;
+    private CountDownLatch gate = new CountDownLatch(0);
     private String only = "";
     private boolean outage;
     private boolean unreachable;
@@ -59,9 +59,9 @@ public final class Faults {
         lostAnswers = calls;
     }
 
-    /// Delays every answer by this duration.
-    public synchronized void slowAnswers(Duration each) {
-        delay = each;
+    /// Holds every answer back until the latch opens.
+    public synchronized void holdAnswers(CountDownLatch until) {
+        gate = until;
     }
 
     /// The faults above strike this route only, such as `POST channels/{channel}/messages`; all if empty.
@@ -117,8 +117,8 @@ public final class Faults {
         return serverStatus;
     }
 
-    synchronized int delayMillis(String route) {
-        return only.isEmpty() || only.equals(route) ? (int) delay.toMillis() : 0;
+    synchronized Optional<CountDownLatch> gateOf(String route) {
+        return gate.getCount() > 0 && (only.isEmpty() || only.equals(route)) ? Optional.of(gate) : Optional.empty();
     }
 
     /// Empty if this call goes well.

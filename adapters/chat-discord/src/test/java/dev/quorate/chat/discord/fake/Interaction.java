@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class Interaction {
     private String original = "";
     private int followups;
     private boolean excused;
+    private long agedNanos;
 
     Interaction(ObjectNode payload, Room room, String user, Instant createdAt, Duration within) {
         this.payload = payload;
@@ -90,16 +92,23 @@ public final class Interaction {
         excused = true;
     }
 
-    /// Discord forgets an interaction three seconds after it happened, no matter when the bot received it.
-    synchronized boolean isForgotten() {
-        return System.nanoTime() - createdNanos > withinNanos;
+    /// Lets time pass for this interaction alone.
+    synchronized void age(Duration by) {
+        agedNanos += by.toNanos();
     }
 
-    /// The bot had its three seconds and did not use them.
+    /// Discord forgets an interaction a fixed time after it happened, no matter when the bot received it.
+    synchronized boolean isForgotten() {
+        return System.nanoTime() - createdNanos + agedNanos > withinNanos;
+    }
+
+    /// The bot had its time and did not use it.
     synchronized boolean isOverdue() {
         return answeredNanos.isEmpty()
                 && !excused
-                && sentNanos.filter(at -> System.nanoTime() - at > withinNanos).isPresent()
+                && sentNanos
+                        .filter(at -> System.nanoTime() - at + agedNanos > withinNanos)
+                        .isPresent()
                 && sentNanos.get() - createdNanos < withinNanos;
     }
 
@@ -136,7 +145,7 @@ public final class Interaction {
 
     /// The bot's answer, with `type` and perhaps `data`.
     public ObjectNode awaitAnswer() {
-        Waiting.until("an answer to " + payload, this::isAnswered);
+        Await.until("an answer to " + payload, this::isAnswered);
         synchronized (this) {
             return answer.deepCopy();
         }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The first answer to an interaction, which must come within three seconds and only once.
+/// The first answer to an interaction, which must come in time and only once.
 final class InteractionRoutes {
     private static final int MESSAGE = 4;
     private static final int DEFERRED_MESSAGE = 5;

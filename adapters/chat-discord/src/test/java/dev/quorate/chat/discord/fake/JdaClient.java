@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.util.EnumSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -40,7 +41,7 @@ final class JdaClient {
                 .setCompression(Compression.NONE)
                 .addEventListeners((EventListener) heard::add)
                 .build();
-        Waiting.until("JDA's readiness", () -> jda.getStatus() == JDA.Status.CONNECTED);
+        Await.until("JDA's readiness", () -> jda.getStatus() == JDA.Status.CONNECTED);
     }
 
     JDA jda() {
@@ -53,7 +54,7 @@ final class JdaClient {
 
     <E extends GenericEvent> E await(Class<E> type) throws InterruptedException {
         while (true) {
-            var event = heard.poll(20, TimeUnit.SECONDS);
+            var event = heard.poll(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS);
             assertThat(event).as("an event " + type.getSimpleName()).isNotNull();
             if (type.isInstance(event)) {
                 return type.cast(event);
@@ -63,6 +64,7 @@ final class JdaClient {
 
     void close() throws InterruptedException {
         jda.shutdownNow();
-        assertThat(jda.awaitShutdown(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(jda.awaitShutdown(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
     }
 }

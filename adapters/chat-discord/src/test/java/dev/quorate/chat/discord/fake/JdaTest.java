@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.util.List;
 import net.dv8tion.jda.api.components.actionrow.ActionRow;
 import net.dv8tion.jda.api.components.buttons.Button;
@@ -87,15 +88,17 @@ final class JdaTest {
         assertThat(jda.await(MessageReceivedEvent.class).getMessage().getContentRaw())
                 .endsWith("while away");
         discord.reconnect();
-        Waiting.until("the second resume", () -> discord.resumes() == 2);
+        Await.until("the second resume", () -> discord.resumes() == 2);
         discord.invalidateSessions(true);
-        Waiting.until("the third resume", () -> discord.resumes() == 3);
+        Await.until("the third resume", () -> discord.resumes() == 3);
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.violations()).isEmpty();
     }
 
     @Test
     void an_invalid_session_is_started_again() throws InterruptedException {
+        // If the first start reached the fake late, the second is less than five seconds after it.
+        discord.identifiesTogether(2);
         discord.invalidateSessions(false);
         jda.await(SessionRecreateEvent.class);
         assertThat(discord.identifies()).isEqualTo(2);
@@ -129,7 +132,7 @@ final class JdaTest {
         var guild = jda.jda().getGuildById(FakeDiscord.GUILD);
         discord.stage().role("55", "oncall", true);
         discord.stage().giveRole(ANN, "55");
-        Waiting.until("the role", () -> guild.getRoleById("55") != null);
+        Await.until("the role", () -> guild.getRoleById("55") != null);
         discord.stage().member(ANN, member -> member.put("pending", true));
         var member = guild.retrieveMemberById(ANN).complete();
         assertThat(member.getRoles())

@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.Await;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +170,8 @@ public final class Person {
     }
 
     Interaction sent(ObjectNode payload, Room room) {
-        var made = new Interaction(payload, room, id, world.now(), world.answerWithin());
+        // Discord waits 3 s, but a busy machine can stand still for longer. `Interaction.age` lets that time pass.
+        var made = new Interaction(payload, room, id, world.now(), Await.DEADLINE);
         interactions.add(made);
         deliveries.send("INTERACTION_CREATE", payload, 0, made.fate());
         return made;

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.testing.Await;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,7 +34,7 @@ final class RawGateway extends WebSocketClient {
 
     /// The first event of this type.
     JsonNode awaitEvent(String type) {
-        Waiting.until("the event " + type, () -> events().contains(type));
+        Await.until("the event " + type, () -> events().contains(type));
         return heard.stream()
                 .filter(message -> Json.text(message, "t").equals(type))
                 .findFirst()
@@ -41,7 +42,7 @@ final class RawGateway extends WebSocketClient {
     }
 
     JsonNode awaitOp(int op) {
-        Waiting.until("op " + op, () -> heard.stream().anyMatch(message -> Json.number(message, "op") == op));
+        Await.until("op " + op, () -> heard.stream().anyMatch(message -> Json.number(message, "op") == op));
         return heard.stream()
                 .filter(message -> Json.number(message, "op") == op)
                 .findFirst()
@@ -49,7 +50,7 @@ final class RawGateway extends WebSocketClient {
     }
 
     int awaitClose() {
-        Waiting.until("the end of the connection", () -> closedWith != 0);
+        Await.until("the end of the connection", () -> closedWith != 0);
         return closedWith;
     }
 

@@ -6,6 +6,7 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import dev.quorate.core.testing.Await;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -55,31 +56,31 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
             call = RestCall.of(request);
         } catch (IllegalArgumentException e) {
             violationLog.add(request.getMethod() + " " + request.getUrl() + ": " + e.getMessage());
-            return response(Answer.refused(400, 50_109, "The request body contains invalid JSON."), 0);
+            return response(Answer.refused(400, 50_109, "The request body contains invalid JSON."));
         }
         var route = routes.stream().filter(known -> known.fits(call)).findFirst();
         if (route.isEmpty()) {
             violationLog.add("there is no route " + request.getMethod() + " " + request.getUrl());
-            return response(Answer.refused(404, 0, "404: Not Found"), 0);
+            return response(Answer.refused(404, 0, "404: Not Found"));
         }
         return routed(request, call, route.get());
     }
 
     private ResponseDefinition routed(LoggedRequest request, RestCall call, Route route) {
-        var delay = faults.delayMillis(route.name());
+        faults.gateOf(route.name()).ifPresent(gate -> Await.latch("the release of " + route.name(), gate));
         var fate = faults.fateOf(route.name());
         if (fate.isEmpty()) {
-            return response(answer(request, call, route), delay);
+            return response(answer(request, call, route));
         }
         if (fate.get() != Faults.Fate.ANSWER_LOST) {
             excuse(call);
         }
         return switch (fate.get()) {
             case NOT_REACHED -> broken(Fault.CONNECTION_RESET_BY_PEER);
-            case UNAVAILABLE -> response(Answer.refused(503, 0, "Service Unavailable"), delay);
-            case SERVER_ERROR -> response(Answer.refused(faults.serverStatus(), 0, "Internal Server Error"), delay);
-            case SLOW_DOWN -> response(counted(route, stormed(route, call)), delay);
-            case REFUSED -> response(counted(route, faults.refusal()), delay);
+            case UNAVAILABLE -> response(Answer.refused(503, 0, "Service Unavailable"));
+            case SERVER_ERROR -> response(Answer.refused(faults.serverStatus(), 0, "Internal Server Error"));
+            case SLOW_DOWN -> response(counted(route, stormed(route, call)));
+            case REFUSED -> response(counted(route, faults.refusal()));
             case ANSWER_LOST -> {
                 answer(request, call, route);
                 yield broken(Fault.EMPTY_RESPONSE);
@@ -147,11 +148,9 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         return new ResponseDefinitionBuilder().withFault(fault).build();
     }
 
-    private static ResponseDefinition response(Answer answer, int delayMillis) {
-        var response = new ResponseDefinitionBuilder()
-                .withStatus(answer.status())
-                .withFixedDelay(delayMillis)
-                .withHeader("Via", "1.1 google");
+    private static ResponseDefinition response(Answer answer) {
+        var response =
+                new ResponseDefinitionBuilder().withStatus(answer.status()).withHeader("Via", "1.1 google");
         answer.headers().forEach(response::withHeader);
         return answer.status() == 204
                 ? response.build()

@@ -1,7 +1,6 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -134,14 +133,6 @@ public final class Stage {
     public void unarchive(String thread) {
         synchronized (world) {
             threads.changed(world.room(thread), false, false);
-        }
-    }
-
-    /// How long people wait for an answer to what they press: 3 s in Discord. A test that is about what the bot
-    /// answers, and not about how fast this machine is, allows more.
-    public void answerWithin(Duration limit) {
-        synchronized (world) {
-            world.answerWithin(limit);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.port.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +28,6 @@ final class World {
     private final Map<String, byte[]> files = new HashMap<>();
     private final Map<String, List<ObjectNode>> commands = new HashMap<>();
     private long lastId;
-    private Duration answerWithin = Duration.ofSeconds(3);
 
     World(Clock clock) {
         this.clock = clock;
@@ -40,14 +38,6 @@ final class World {
 
     Instant now() {
         return clock.now();
-    }
-
-    Duration answerWithin() {
-        return answerWithin;
-    }
-
-    void answerWithin(Duration limit) {
-        answerWithin = limit;
     }
 
     static String stamp(Instant at) {

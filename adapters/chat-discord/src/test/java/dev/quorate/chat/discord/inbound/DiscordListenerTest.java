@@ -9,7 +9,6 @@ import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.command.Field;
 import dev.quorate.core.command.ParsedCommand;
@@ -18,7 +17,7 @@ import dev.quorate.core.delivery.PromptHandler;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
-import java.time.Duration;
+import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,8 +51,8 @@ final class DiscordListenerTest {
         listener = new Listener();
         gateway = listener.gateway(discord, new WallClock());
         gateway.start();
-        Waiting.until("the gateway", () -> gateway.reach() instanceof ConnectionState.Ready);
-        Waiting.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the gateway", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 
     @AfterEach
@@ -91,7 +90,7 @@ final class DiscordListenerTest {
     @Test
     void whoever_mentions_the_role_alone_is_told_what_to_do() {
         alice.writes(ROOM, "<@&" + FakeDiscord.BOT_ROLE + "> health");
-        Waiting.until(
+        Await.until(
                 "an answer",
                 () -> discord.messages(ROOM).stream()
                         .anyMatch(message ->
@@ -198,7 +197,7 @@ final class DiscordListenerTest {
         var copy = alice.writes(ROOM, "a copy of it");
         listener.addCard(DIGEST, ROOM, card);
 
-        press(card, ButtonId.STOP);
+        press(card, ButtonId.STOP).awaitAnswer();
         assertThat(refusal(press(copy, ButtonId.STOP))).isEqualTo(ButtonId.NOT_ON_CARD);
         assertThat(refusal(alice.forges(ROOM, card, "stop:" + "0".repeat(64)))).isEqualTo(ButtonId.NOT_ON_CARD);
         assertThat(refusal(alice.forges(ROOM, card, "stop"))).isEqualTo(ButtonId.NOT_ON_CARD);
@@ -311,7 +310,7 @@ final class DiscordListenerTest {
         });
         var mention = alice.mentions(ROOM, "health");
 
-        Waiting.until("a reply", () -> discord.messages(ROOM).size() > 1);
+        Await.until("a reply", () -> discord.messages(ROOM).size() > 1);
         assertThat(discord.messages(ROOM)).last().satisfies(reply -> {
             assertThat(reply.path("content").asText()).isEqualTo(PromptHandler.NOT_KEPT);
             assertThat(reply.path("message_reference").path("message_id").asText())
@@ -322,7 +321,6 @@ final class DiscordListenerTest {
 
     @Test
     void a_thousand_presses_are_handled_and_acknowledged() {
-        discord.stage().answerWithin(Duration.ofMinutes(1));
         var card = alice.writes(ROOM, "the card");
         listener.addCard(DIGEST, ROOM, card);
         var presses = new ArrayList<Interaction>();
@@ -370,7 +368,7 @@ final class DiscordListenerTest {
     }
 
     private void awaitConnected(int count) {
-        Waiting.until("something heard", () -> listener.heard().size() >= count);
+        Await.until("something heard", () -> listener.heard().size() >= count);
     }
 
     private void assertNothingForbidden() {

@@ -1,16 +1,17 @@
 package dev.quorate.chat.discord.inbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Person;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class GatewayTest {
     private static final String ROOM = "1100000000000000001";
-    private static final Duration A_WHILE = Duration.ofSeconds(40);
+    private static final Duration WITHOUT_A_SESSION = Duration.ofSeconds(4);
 
     private FakeDiscord discord;
     private Listener listener;
@@ -29,11 +30,15 @@ final class GatewayTest {
 
     @BeforeEach
     void make() throws InterruptedException {
-        discord = FakeDiscord.start(new WallClock());
+        makeWith(new WallClock());
+    }
+
+    private void makeWith(Clock clock) throws InterruptedException {
+        discord = FakeDiscord.start(clock);
         discord.channel(ROOM);
         alice = discord.person("1000000000000000001");
         listener = new Listener();
-        gateway = listener.gateway(discord, new WallClock());
+        gateway = listener.gateway(discord, clock);
     }
 
     @AfterEach
@@ -50,11 +55,11 @@ final class GatewayTest {
         alice.mentions(ROOM, "health");
         awaitConnected(1);
         discord.reconnect();
-        Waiting.until("the second resume", A_WHILE, () -> discord.resumes() == 2);
+        Await.until("the second resume", () -> discord.resumes() == 2);
         alice.mentions(ROOM, "members");
         awaitConnected(2);
         discord.invalidateSessions(true);
-        Waiting.until("the third resume", A_WHILE, () -> discord.resumes() == 3);
+        Await.until("the third resume", () -> discord.resumes() == 3);
         alice.mentions(ROOM, "status");
         awaitConnected(3);
 
@@ -65,11 +70,15 @@ final class GatewayTest {
     }
 
     @Test
-    void a_session_that_is_invalid_is_started_again_not_before_discord_takes_it() {
+    void a_session_that_is_invalid_is_started_again_not_before_discord_takes_it() throws InterruptedException {
+        // Discord's five seconds pass only if the bot pauses for them.
+        discord.close();
+        listener.close();
+        makeWith(new SettableClock(new WallClock().now()));
         start();
         discord.invalidateSessions(false);
-        Waiting.until("another session", A_WHILE, () -> discord.identifies() == 2 && discord.connections() == 1);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("another session", () -> discord.identifies() == 2 && discord.connections() == 1);
+        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
         alice.mentions(ROOM, "health");
 
         awaitConnected(1);
@@ -80,10 +89,10 @@ final class GatewayTest {
     void a_discord_that_is_away_at_the_start_is_waited_for() {
         discord.faults().outage(true);
         gateway.start();
-        Waiting.until("a try", A_WHILE, () -> discord.calls() > 0);
+        Await.until("a try", () -> discord.calls() > 0);
         assertThat(gateway.reach()).isInstanceOf(ConnectionState.Connecting.class);
         discord.faults().outage(false);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -95,15 +104,12 @@ final class GatewayTest {
         var begun = gateway.reach();
         discord.faults().outage(true);
         gateway.start();
-        Waiting.until("a login that failed", A_WHILE, () -> !gateway.reach().equals(begun));
+        Await.until("a login that failed", () -> !gateway.reach().equals(begun));
         discord.faults().outage(false);
-        Waiting.until(
-                "the commands",
-                A_WHILE,
-                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
 
         assertThat(discord.identifies()).isEqualTo(1);
     }
@@ -113,9 +119,9 @@ final class GatewayTest {
         start();
         discord.faults().outage(true);
         discord.cutSockets();
-        Waiting.until("the loss", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> gateway.reach() instanceof ConnectionState.Connecting);
         discord.faults().outage(false);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.resumes()).isEqualTo(1);
     }
@@ -124,7 +130,7 @@ final class GatewayTest {
     void a_token_that_is_not_good_is_said_once_with_what_to_do_and_not_tried_again() {
         gateway = listener.gateway(discord, new WallClock(), new Token("another.token.altogether"));
         gateway.start();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
         var calls = discord.calls();
 
         assertThat(gateway.reach().text()).contains("token-file").contains("developer portal");
@@ -138,7 +144,7 @@ final class GatewayTest {
         start();
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> gateway.reach() instanceof ConnectionState.Refused);
         assertThat(gateway.reach().text()).contains("token-file");
     }
 
@@ -146,7 +152,7 @@ final class GatewayTest {
     void no_session_is_begun_when_discord_has_none_left() {
         discord.identifiesLeft(0);
         gateway.start();
-        Waiting.until("the question", A_WHILE, () -> discord.calls() >= 2);
+        Await.until("the question", () -> discord.calls() >= 2);
         gateway.close();
         assertThat(discord.identifies()).isZero();
         assertThat(discord.violations()).isEmpty();
@@ -154,22 +160,24 @@ final class GatewayTest {
 
     /// Otherwise a bot that lost the lease while logging in would stay connected and answer alongside the leader.
     @Test
-    void who_is_closed_while_logging_in_begins_no_session() {
+    void who_is_closed_while_logging_in_begins_no_session() throws InterruptedException {
+        var closed = new CountDownLatch(1);
         discord.faults().only("GET users/@me");
-        discord.faults().slowAnswers(Duration.ofSeconds(6));
+        discord.faults().holdAnswers(closed);
         gateway.start();
-        Waiting.until("a login", A_WHILE, () -> discord.calls() > 0);
+        Await.until("a login", () -> discord.calls() > 0);
         gateway.close();
-        assertThatThrownBy(() -> Waiting.until("a session", Duration.ofSeconds(6), () -> discord.identifies() > 0))
-                .isInstanceOf(AssertionError.class);
+        closed.countDown();
+        new WallClock().pause(WITHOUT_A_SESSION);
+        assertThat(discord.identifies()).isZero();
     }
 
     private void start() {
         gateway.start();
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
     }
 
     private void awaitConnected(int count) {
-        Waiting.until("something heard", A_WHILE, () -> listener.heard().size() >= count);
+        Await.until("something heard", () -> listener.heard().size() >= count);
     }
 }

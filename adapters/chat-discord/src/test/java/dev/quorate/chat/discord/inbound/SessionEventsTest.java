@@ -6,10 +6,10 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.testing.Await;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,7 +34,7 @@ final class SessionEventsTest {
     private record Held(Thread thread, Semaphore gate) {
         void finish() {
             gate.release();
-            Waiting.until("the end of an event", () -> !thread.isAlive());
+            Await.until("the end of an event", () -> !thread.isAlive());
         }
     }
 
@@ -48,7 +48,7 @@ final class SessionEventsTest {
         var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         gateway = new Gateway(address, rest, breaker, this::receive, clock);
         gateway.start();
-        Waiting.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
+        Await.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);
     }
 
     @AfterEach
@@ -95,7 +95,7 @@ final class SessionEventsTest {
     }
 
     private static Held next(Queue<Held> events) {
-        Waiting.until("an event of the session", () -> !events.isEmpty());
+        Await.until("an event of the session", () -> !events.isEmpty());
         return events.remove();
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests that hostile text has no effect in Slack.
 @Tag("slow")
+@Tag("simulations")
 final class HostileTextTest extends RenderingContract<Message> {
     private static final BlockRendering RENDERING = new BlockRendering();
     private static final int FORMS = 2_000;

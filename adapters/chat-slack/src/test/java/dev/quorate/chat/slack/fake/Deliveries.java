@@ -1,6 +1,7 @@
 package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Everything on its way to the bot. What is not acknowledged within three seconds is noted. An event is sent again,
+/// Everything on its way to the bot. What is not acknowledged in time is noted. An event is sent again,
 /// up to three times; one that was in a socket that closed is sent again without a note. A click, a command or a form
 /// comes once.
 final class Deliveries implements AutoCloseable {
@@ -32,17 +33,13 @@ final class Deliveries implements AutoCloseable {
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
     private final ScheduledFuture<?> sweep = watch.scheduleAtFixedRate(this::sweep, 100, 100, TimeUnit.MILLISECONDS);
-    private volatile Duration limit = Duration.ofSeconds(3);
+    private final Duration limit = Await.DEADLINE;
     private int turn;
     private boolean forgets;
 
     Deliveries(ViolationLog violationLog, Faults faults) {
         this.violationLog = violationLog;
         this.faults = faults;
-    }
-
-    void limit(Duration longest) {
-        limit = longest;
     }
 
     synchronized Delivery send(String type, JsonObject payload) {
@@ -124,10 +121,13 @@ final class Deliveries implements AutoCloseable {
                 .findFirst();
     }
 
-    private synchronized void sweep() {
-        all.stream().filter(delivery -> delivery.isLate(limit)).toList().forEach(late -> {
-            violationLog.add(
-                    "not acknowledged within " + limit.toSeconds() + " s: " + late.type() + " " + late.payload());
+    private void sweep() {
+        timeOut(limit);
+    }
+
+    synchronized void timeOut(Duration after) {
+        all.stream().filter(delivery -> delivery.isLate(after)).toList().forEach(late -> {
+            violationLog.add("not acknowledged in time: " + late.type() + " " + late.payload());
             all.remove(late);
             byEnvelope.remove(late.envelope());
             if (late.type().equals("events_api") && late.attempt() < MOST_ATTEMPTS) {

@@ -1,6 +1,7 @@
 package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
+import dev.quorate.core.testing.Await;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -89,7 +90,7 @@ public final class Delivery {
 
     /// What the bot said with its acknowledgement; an empty object if nothing.
     public JsonObject awaitAnswer() {
-        Waiting.until("an acknowledgement of " + type, this::isAcknowledged);
+        Await.until("an acknowledgement of " + type, this::isAcknowledged);
         synchronized (this) {
             return answer;
         }

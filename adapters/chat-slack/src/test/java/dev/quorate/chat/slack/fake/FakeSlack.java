@@ -8,6 +8,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMoc
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.google.gson.JsonObject;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.Await;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,9 @@ import java.util.function.UnaryOperator;
 /// addresses are those that the Web API hands out.
 ///
 /// The clock gives the messages their ts and measures the pace of the calls; acknowledgements and triggers,
-/// which are about sockets and people, run in real time.
+/// which are about sockets and people, run in real time. Slack allows them three seconds. A busy machine can stand
+/// still
+/// for longer, so here they have the deadline of the tests.
 public final class FakeSlack implements AutoCloseable {
     public static final String TEAM = Workspace.TEAM;
     public static final String BOT_USER = Workspace.BOT_USER;
@@ -81,9 +84,9 @@ public final class FakeSlack implements AutoCloseable {
         return faults;
     }
 
-    /// How long Slack waits for an acknowledgement: 3 s at first. A test that loads the machine allows more.
-    public void acknowledgeWithin(Duration limit) {
-        deliveries.limit(limit);
+    /// Slack's time is up for everything that is sent and not acknowledged.
+    public void timesOut() {
+        deliveries.timeOut(Duration.ZERO);
     }
 
     /// A full member of the workspace.
@@ -173,7 +176,7 @@ public final class FakeSlack implements AutoCloseable {
     }
 
     public void awaitAcknowledgements() {
-        Waiting.until(
+        Await.until(
                 "an acknowledgement of everything",
                 () -> deliveries.oldestUnacknowledged().isEmpty());
     }

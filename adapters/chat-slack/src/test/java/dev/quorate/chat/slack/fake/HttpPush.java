@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -10,7 +11,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
@@ -23,7 +23,7 @@ final class HttpPush implements Deliveries.Carrier {
     private final Clock clock;
     private final Deliveries deliveries;
     private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(3)).build();
+            HttpClient.newBuilder().connectTimeout(Await.DEADLINE).build();
 
     HttpPush(URI address, String secret, Clock clock, Deliveries deliveries) {
         this.address = address;
@@ -41,7 +41,7 @@ final class HttpPush implements Deliveries.Carrier {
         var body = body(delivery);
         var stamp = Long.toString(clock.now().getEpochSecond());
         var request = HttpRequest.newBuilder(address.resolve(path(delivery)))
-                .timeout(Duration.ofSeconds(3))
+                .timeout(Await.DEADLINE)
                 .header("Content-Type", contentType(delivery))
                 .header("X-Slack-Request-Timestamp", stamp)
                 .header("X-Slack-Signature", signature(secret, stamp, body))

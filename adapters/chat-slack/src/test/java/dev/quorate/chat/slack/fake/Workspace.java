@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +147,7 @@ final class Workspace {
         return String.format(Locale.ROOT, "%s%08d", first, ++lastId);
     }
 
-    /// Returns a trigger id that is valid for one view within three seconds of real time.
+    /// Returns a trigger id that is valid for one view until the deadline of the tests.
     String nextTrigger() {
         var id = nextId("13345224609.") + ".8088930838d88f008e0";
         triggers.put(id, System.nanoTime());
@@ -163,6 +164,8 @@ final class Workspace {
             return Optional.of("exchanged_trigger_id");
         }
         triggers.put(trigger, 0L);
-        return System.nanoTime() - made > 3_000_000_000L ? Optional.of("expired_trigger_id") : Optional.empty();
+        return System.nanoTime() - made > Await.DEADLINE.toNanos()
+                ? Optional.of("expired_trigger_id")
+                : Optional.empty();
     }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -50,12 +49,29 @@ final class HttpTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        transport = listener.inbound(slack, new WallClock())
+        var inbound = listener.inbound(slack, new WallClock());
+        var api = new InboundApi(inbound.slack(), FakeSlack.BOT_TOKEN, Optional.empty());
+        start(new HttpTransport(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new Signature(SECRET, new WallClock()),
+                api,
+                inbound.intakes(api),
+                new WallClock(),
+                Await.DEADLINE));
+    }
+
+    private void listenWithTheStandardTimeout() {
+        transport.close();
+        start(listener.inbound(slack, new WallClock())
                 .byHttp(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new Signature(SECRET, new WallClock()));
+                        new Signature(SECRET, new WallClock())));
+    }
+
+    private void start(HttpTransport made) {
+        transport = made;
         transport.start();
-        Waiting.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
+        Await.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
         slack.deliverTo(address(""), SECRET);
     }
 
@@ -87,8 +103,12 @@ final class HttpTransportTest {
             }
         });
         alice.writesDirectly("health");
-        Waiting.until("a second delivery", () -> !listener.heard().isEmpty());
+        Await.until("the first delivery", () -> tries.get() > 0);
+        slack.timesOut();
+        Await.until("a second delivery", () -> !listener.heard().isEmpty());
+        slack.awaitAcknowledgements();
         assertThat(listener.texts()).containsExactly("health");
+        assertThat(slack.violations()).singleElement().asString().contains("not acknowledged in time");
     }
 
     @Test
@@ -123,21 +143,22 @@ final class HttpTransportTest {
             for (var at = 0; at < 20; at++) {
                 uploads.add(stalled(LARGE));
             }
-            Waiting.until("no room for a large one", () -> status(LARGE, "v0=" + "0".repeat(64)) == 503);
+            Await.until("no room for a large one", () -> status(LARGE, "v0=" + "0".repeat(64)) == 503);
             assertThat(status(LARGE, "none")).isEqualTo(401);
             assertThat(status("{}", "v0=" + "0".repeat(64))).isEqualTo(401);
             alice.commands(ROOM, "health");
-            Waiting.until("a command", () -> listener.texts().contains("health"));
+            Await.until("a command", () -> listener.texts().contains("health"));
         } finally {
             for (var upload : uploads) {
                 upload.close();
             }
         }
-        Waiting.until("room again", () -> status(LARGE, "v0=" + "0".repeat(64)) == 401);
+        Await.until("room again", () -> status(LARGE, "v0=" + "0".repeat(64)) == 401);
     }
 
     @Test
     void who_comes_while_too_many_are_connected_is_handled_later() throws Exception {
+        listenWithTheStandardTimeout();
         var idle = new ArrayList<Socket>();
         for (var at = 0; at < 200; at++) {
             idle.add(new Socket(InetAddress.getLoopbackAddress(), transport.port()));
@@ -146,7 +167,7 @@ final class HttpTransportTest {
         for (var one : idle) {
             one.close();
         }
-        Waiting.until("a command", () -> listener.texts().contains("health"));
+        Await.until("a command", () -> listener.texts().contains("health"));
     }
 
     /// Sends a request that looks signed by Slack and stops one byte before its end.
@@ -192,29 +213,32 @@ final class HttpTransportTest {
                 var socket = new Socket()) {
             hasty.start();
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), hasty.port()));
-            assertThatThrownBy(() -> trickle(socket)).isInstanceOf(IOException.class);
+            trickleUntilCut(socket);
         }
     }
 
     /// Thirteen new requests a second, lasting ten seconds each, would take all slots and lock Slack out.
     @Test
     void a_request_that_trickles_in_is_cut_off() throws Exception {
+        listenWithTheStandardTimeout();
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), transport.port())) {
-            assertThatThrownBy(() -> trickle(socket)).isInstanceOf(IOException.class);
+            trickleUntilCut(socket);
         }
     }
 
     /// Sends single bytes often enough to avoid any idle timeout.
-    private static void trickle(Socket socket) throws IOException {
-        var started = System.nanoTime();
+    private static void trickleUntilCut(Socket socket) throws IOException {
         var out = socket.getOutputStream();
         out.write("POST /slack/events HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n"
                 .getBytes(StandardCharsets.US_ASCII));
-        while (System.nanoTime() - started < 30_000_000_000L) {
-            out.write('x');
-            out.flush();
-            LockSupport.parkNanos(50_000_000);
-        }
+        Await.until("the end of the connection", () -> {
+            try {
+                out.write('x');
+                return false;
+            } catch (IOException _) {
+                return true;
+            }
+        });
     }
 
     private static String now() {

@@ -12,7 +12,6 @@ import com.slack.api.SlackConfig;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
@@ -20,6 +19,7 @@ import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.testing.Await;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -209,7 +209,7 @@ final class SocketTransportTest {
         alice.forges(ROOM, "1712345678.000200", "stop", DIGEST);
 
         slack.awaitAcknowledgements();
-        Waiting.until("a form", () -> slack.lastView().isPresent());
+        Await.until("a form", () -> slack.lastView().isPresent());
         assertThat(listener.asides().stream().map(line -> line.substring(0, line.indexOf(' '))))
                 .containsExactlyInAnyOrder("show", "whisper");
         assertNothingForbidden();
@@ -219,7 +219,7 @@ final class SocketTransportTest {
     void a_denial_asks_for_its_reason_and_takes_it_in_one_line() {
         listener.addCard(DIGEST, ROOM, CARD);
         alice.forges(ROOM, CARD, "deny", DIGEST);
-        Waiting.until("a form", () -> slack.lastView().isPresent());
+        Await.until("a form", () -> slack.lastView().isPresent());
         var view = slack.lastView().orElseThrow();
 
         var empty = alice.submits(view, Map.of("reason", " \n "));
@@ -240,7 +240,7 @@ final class SocketTransportTest {
         }
 
         slack.awaitAcknowledgements();
-        Waiting.until("the form of a denial", () -> slack.lastView().isPresent());
+        Await.until("the form of a denial", () -> slack.lastView().isPresent());
         assertThat(listener.asides()).containsExactly("show " + DIGEST + " to " + alice.id());
         assertThat(listener.texts().stream().map(text -> text.substring(0, text.indexOf(' '))))
                 .containsExactlyInAnyOrder(
@@ -253,7 +253,7 @@ final class SocketTransportTest {
     void an_approval_that_must_state_something_asks_for_it(ButtonId button) {
         listener.addCard(STATED, ROOM, CARD);
         alice.forges(ROOM, CARD, button.id(), STATED);
-        Waiting.until("a form", () -> slack.lastView().isPresent());
+        Await.until("a form", () -> slack.lastView().isPresent());
         alice.submits(slack.lastView().orElseThrow(), Map.of("reason", "its disk was wiped", "cluster", "prod-eu"));
 
         slack.awaitAcknowledgements();
@@ -267,7 +267,7 @@ final class SocketTransportTest {
         slack.faults().serverErrors(1);
         alice.forges(ROOM, CARD, "deny", DIGEST);
 
-        Waiting.until("a whisper", () -> !listener.asides().isEmpty());
+        Await.until("a whisper", () -> !listener.asides().isEmpty());
         assertThat(listener.asides()).singleElement().asString().contains("type `deny ab12ab12 because ...`");
     }
 
@@ -280,9 +280,12 @@ final class SocketTransportTest {
             }
         });
         alice.writesDirectly("health");
-        Waiting.until("a second delivery", () -> !listener.heard().isEmpty());
+        Await.until("the first delivery", () -> tries.get() > 0);
+        slack.timesOut();
+        Await.until("a second delivery", () -> !listener.heard().isEmpty());
+        slack.awaitAcknowledgements();
         assertThat(listener.texts()).containsExactly("health");
-        assertThat(slack.violations()).singleElement().asString().contains("not acknowledged within 3 s");
+        assertThat(slack.violations()).singleElement().asString().contains("not acknowledged in time");
     }
 
     @Test
@@ -293,10 +296,10 @@ final class SocketTransportTest {
             awaitReady();
             slack.refreshSockets();
             alice.mentions(ROOM, "members " + round);
-            Waiting.until("a new socket", () -> slack.openSockets() == 1);
+            Await.until("a new socket", () -> slack.openSockets() == 1);
         }
 
-        Waiting.until("all of it", () -> Map.copyOf(byDelivery()).size() == 6);
+        Await.until("all of it", () -> Map.copyOf(byDelivery()).size() == 6);
         slack.awaitAcknowledgements();
         assertNothingForbidden();
     }
@@ -305,7 +308,7 @@ final class SocketTransportTest {
     void an_outage_and_429s_are_sat_out() {
         slack.faults().outage(true);
         slack.cutSockets();
-        Waiting.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
         slack.faults().slowDown(2, 1);
         slack.faults().outage(false);
 
@@ -338,7 +341,7 @@ final class SocketTransportTest {
 
             session.retire(Duration.ZERO);
             try (var accepted = mute.accept()) {
-                accepted.setSoTimeout(15_000);
+                accepted.setSoTimeout((int) Await.DEADLINE.toMillis());
                 assertThatCode(accepted.getInputStream()::readAllBytes).doesNotThrowAnyException();
             }
         }
@@ -359,7 +362,7 @@ final class SocketTransportTest {
                 },
                 new WallClock());
         transport.start();
-        introduced.await();
+        Await.latch("the introduction", introduced);
         var calls = slack.calls();
 
         transport.close();
@@ -369,14 +372,14 @@ final class SocketTransportTest {
     @Test
     void a_connection_that_is_closed_while_it_waits_for_hello_leaves_no_socket_behind() {
         transport.close();
-        Waiting.until("no socket", () -> slack.openSockets() == 0);
+        Await.until("no socket", () -> slack.openSockets() == 0);
         slack.faults().mute(true);
         transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
-        Waiting.until("a socket", () -> slack.openSockets() == 1);
+        Await.until("a socket", () -> slack.openSockets() == 1);
 
         transport.close();
-        Waiting.until("no socket", () -> slack.openSockets() == 0);
+        Await.until("no socket", () -> slack.openSockets() == 0);
     }
 
     @Test
@@ -384,7 +387,7 @@ final class SocketTransportTest {
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
 
-        Waiting.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
         assertThat(transport.reach().text()).contains("apps.connections.open", "invalid_auth", "app-token-file");
     }
 
@@ -398,7 +401,7 @@ final class SocketTransportTest {
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
-        Waiting.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
+        Await.until("the refusal", () -> transport.reach() instanceof ConnectionState.Refused);
 
         slack.faults().restore(FakeSlack.APP_TOKEN);
         awaitReady();
@@ -408,9 +411,9 @@ final class SocketTransportTest {
     void a_socket_that_ends_before_the_next_one_is_greeted_is_no_connection() {
         slack.faults().mute(true);
         slack.refreshSockets();
-        Waiting.until("the next socket", () -> slack.openSockets() == 2);
+        Await.until("the next socket", () -> slack.openSockets() == 2);
         slack.cutSockets();
-        Waiting.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
+        Await.until("the loss", () -> transport.reach() instanceof ConnectionState.Connecting);
 
         slack.faults().mute(false);
         awaitReady();
@@ -431,16 +434,15 @@ final class SocketTransportTest {
         var begun = new AtomicInteger();
         listener.effort(() -> {
             if (begun.getAndIncrement() == 0) {
-                Waiting.until("other deliveries", () -> listener.heard().size() >= 8);
+                Await.until("other deliveries", () -> listener.heard().size() >= 8);
             }
         });
-        slack.acknowledgeWithin(Duration.ofMinutes(1));
         slack.faults().doubled(true);
         for (var at = 0; at < 500; at++) {
             alice.commands(ROOM, "health");
         }
         slack.awaitAcknowledgements();
-        Waiting.until("every copy", () -> listener.heard().size() >= 1_000);
+        Await.until("every copy", () -> listener.heard().size() >= 1_000);
 
         assertThat(byDelivery())
                 .hasSize(500)
@@ -492,7 +494,7 @@ final class SocketTransportTest {
     }
 
     private void awaitReady() {
-        Waiting.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
+        Await.until("ready", () -> transport.reach() instanceof ConnectionState.Ready);
     }
 
     private void assertNothingForbidden() {

@@ -1,0 +1,66 @@
+package dev.quorate.chat.discord.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.chat.discord.DiscordChat;
+import dev.quorate.chat.discord.Settings;
+import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.fake.FakeDiscord;
+import dev.quorate.chat.discord.fake.WallClock;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.testing.Await;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Discord waits three seconds for an acknowledgment, and the store may take longer.
+@Tag("slow")
+final class SlowStoreTest {
+    private static final String ROOM = "1100000000000000001";
+
+    private FakeDiscord discord;
+
+    @BeforeEach
+    void start() throws InterruptedException {
+        discord = FakeDiscord.start(new WallClock());
+        discord.channel(ROOM);
+    }
+
+    @AfterEach
+    void stop() {
+        discord.close();
+    }
+
+    @Test
+    void a_command_is_acknowledged_while_the_store_is_still_busy_with_it() {
+        var busy = new Semaphore(0);
+        var settings = new Settings(
+                discord.apiUrl(),
+                Optional.of(discord.gatewayUrl()),
+                new Token(FakeDiscord.TOKEN),
+                Set.of(FakeDiscord.GUILD));
+        var commands = new DiscordChat.Commands(Listener.grammar().offers(), new Listener());
+        var needs = new RemoteChat.Needs(
+                new MemoryJournal().store(), _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), new WallClock());
+        try (var chat = new DiscordChat(settings, commands, needs)) {
+            chat.start(_ -> busy.acquireUninterruptibly());
+            Await.until("readiness", () -> chat.trouble().isEmpty());
+            Await.until(
+                    "the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+            var command = discord.person("1000000000000000001").commands(ROOM, "quorate health");
+
+            Await.until("the command at the store", busy::hasQueuedThreads);
+            command.awaitAnswer();
+            assertThat(discord.violations()).isEmpty();
+        } finally {
+            busy.release();
+        }
+    }
+}

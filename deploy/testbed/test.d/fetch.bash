@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# Fetches the programs that tests and stories start.
+
+need_program() { # PROGRAM [PACKAGE]
+  command -v "$1" >/dev/null && return
+  say "installing ${2:-$1} (once)"
+  install_missing "${2:-$1}" && return
+  not_run "the checks with $1" "install ${2:-$1}."
+  return 1
+}
+
+fetch_for_modules() {
+  QUORATE_ETCD=$(deploy/tools/etcd-binary) || stop 2 "the tests of adapters/etcd-grpc and adapters/host-ssh need an etcd binary, see above."
+  QUORATE_ETCDCTL=$(deploy/tools/etcd-binary etcdctl) || stop 2 "the tests of adapters/host-ssh need an etcdctl, see above."
+  QUORATE_TINYPROXY=$(find_tinyproxy) || stop 2 "the tests of the chats need tinyproxy: install it and call me again."
+  export QUORATE_ETCD QUORATE_ETCDCTL QUORATE_TINYPROXY
+  command -v openssl >/dev/null || install_missing openssl || stop 2 "the tests of the chats need openssl: install it and call me again."
+  deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/backup need age, see above."
+}
+
+# The large ones, for the tests tagged `programs`.
+fetch_programs() {
+  if ! { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool && deploy/tools/backup-tool weed; } >/dev/null; then
+    not_run "the checks with Prometheus and S3" "they could not be fetched, see above."
+    return 1
+  fi
+  need_program ansible-inventory ansible-core && need_program "${QUORATE_CHROMIUM:-chromium}" chromium && need_program systemd-analyze systemd
+}
+
+fetch_kubernetes() (
+  # shellcheck source=deploy/testbed/real-clients.d/fetch.bash
+  source deploy/testbed/real-clients.d/fetch.bash
+  fetch_for kubernetes
+)

@@ -1,0 +1,72 @@
+# shellcheck shell=bash disable=SC2154  # prepare.bash has `root` and `jdk`, deploy/test has `logs`, suites.bash has `labs`
+# How deploy/test compiles, and how it starts JUnit tests.
+
+# The -D arguments of the command line.
+properties=()
+
+# Despite its name, Maven's incremental compilation compiles a whole module again. Without it, Maven compiles the
+# sources whose class file is older or missing.
+only_changes=(-Dmaven.compiler.useIncrementalCompilation=false -Dlint.main=-proc:none -Dlint.test=-proc:none -Denforcer.skip)
+
+# Its time is that of the start of the last build with tests.
+built=deploy/target/built-with-tests
+
+stamped_build() { # ARGUMENTS of Maven
+  touch "$logs/building"
+  maven -T 2 -DskipTests "$@" | build_progress && cp -p "$logs/building" "$built"
+}
+
+# What other builds have compiled has not met the linters.
+build_from_scratch() { stamped_build -fae clean verify; }
+
+build_changes() {
+  [[ -e $built && -z $(find pom.xml ./*/pom.xml adapters/*/pom.xml ./*/src adapters/*/src -newer "$built" -print -quit) ]] && is_built && return
+  remove_stale_classes && stamped_build "${only_changes[@]}" package
+}
+
+# Removes the class files of changed and deleted sources, and of all classes that refer to them.
+remove_stale_classes() {
+  local folders folder sources class
+  mapfile -t folders < <(find ./*/target adapters/*/target -maxdepth 1 \( -name classes -o -name test-classes \) 2>/dev/null)
+  for folder in "${folders[@]}"; do
+    sources=${folder%/target/*}/src/main/java
+    [[ $folder == */classes ]] || sources=${folder%/target/*}/src/test/java
+    while read -r class; do
+      class=${class%.class}
+      [[ -e $sources/$class.java && ! $sources/$class.java -nt $folder/$class.class ]] || echo "$class"
+    done < <(find "$folder" -name '*.class' ! -name '*$*' -printf '%P\n')
+  done >"$logs/changed"
+  [[ -s $logs/changed ]] || return 0
+  LC_ALL=C grep -rlFf "$logs/changed" --include='*.class' "${folders[@]}" | sed 's/\$.*//; s/\.class$//' | sort -u \
+    | while read -r class; do printf '%s\0' "$class.class" "$class"\$*.class; done | xargs -0 rm -f
+}
+
+sources_of() { # [PACKAGE.]CLASS[#METHOD]
+  local class=${1%%#*}
+  find {bot-core,runbooks,adapters/*,deploy}/src/test/java -path "*/${class//.//}.java" 2>/dev/null || true
+}
+
+# With --fail-never Maven always exits 0, so its log decides. A choice of tests that matches nothing fails too.
+run_tests() { # ARGUMENTS of Maven
+  maven "${only_changes[@]}" "$@" "${properties[@]}" | tee "$logs/maven" | test_progress || return
+  grep -qx '\[INFO\] BUILD SUCCESS' "$logs/maven" || return
+  grep -q '^\[INFO\] Tests run: [1-9]' "$logs/maven" || { say "No test has run." && return 1; }
+}
+
+test_progress() { sed -un '/^\[INFO\]/!p; /^\[INFO\] \(Compiling\|Running\|Tests run\|Quorate.*FAILURE\)/p'; }
+
+# Leaves the jars as they are, and also tests the modules that depend on one that has failed.
+test_built() { run_tests --fail-never verify -Dmaven.clean.skip -Dmdep.skip -Dcyclonedx.skip "$@"; }
+
+module_tests() { test_built -T "${threads:-3}" "$@"; }
+
+# Each test boots the lab that it needs.
+host_tests() {
+  has_used_labs=yes
+  QUORATE_TEST_JAVA=$jdk/bin/java QUORATE_TEST_LABS=test$$ test_built -Plab -pl deploy -am \
+    "-Dtest.forks=$labs" "-Djvm=$root/deploy/testbed/test.d/bin/java" "$@"
+}
+
+compile_and_test() { # MODULE,... CLASS[#METHOD]
+  remove_stale_classes && run_tests test -pl "$1" -am "-Dtest=$2" -Dtest.excludedGroups= -Dtest.mustExist=false -Dtest.forks=1
+}

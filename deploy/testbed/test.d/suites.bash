@@ -1,0 +1,107 @@
+# shellcheck shell=bash disable=SC2154  # prepare.bash has `root`, and deploy/test has `logs`
+# Runs the suites of suites.txt.
+
+suite_table=$root/deploy/testbed/test.d/suites.txt
+# So many run side by side.
+labs=2
+has_used_labs=no
+
+suite_names() { awk '!/^#/ && $2 == "about" { print $1 }' "$suite_table"; }
+
+is_suite() { [[ $'\n'$(suite_names)$'\n' == *$'\n'"$1"$'\n'* ]]; }
+
+describe_suites() { sed -n 's/^\([a-z]* *\) about  */  \1 /p' "$suite_table"; }
+
+# Prints the arguments of each row of this kind.
+rows() { sed -n "s/^$1  *$2\( \+\|$\)//p" "$suite_table"; } # SUITE KIND
+
+# Prints the rows of this kind that start the script NAME, or all of them.
+stories_named() { rows "$1" "$2" | awk -v name="${3:-}" '{ script = $1; sub(/.*\//, "", script) } name == "" || script == name'; } # SUITE KIND [NAME]
+
+# Prints the test sources with the suite's tag, or only those of this class.
+tagged_sources() { sources_of "${2:-*}" | xargs -r grep -lF "@Tag(\"$1\")" || true; } # SUITE [CLASS]
+
+has_member() { [[ -n $(stories_named "$1" story "$2")$(stories_named "$1" script "$2")$(tagged_sources "$@") ]]; } # SUITE NAME
+
+run_suite() { # SUITE [NAME]
+  local file modules='' on_hosts=no chosen options
+  read -ra options <<<"$(rows "$1" options | paste -sd' ')"
+  chosen=(-Dtest.sample=large "${options[@]}" ${2:+"-Dtest=$2"})
+  for file in $(tagged_sources "$@"); do
+    if grep -qF '@Tag("lab")' "$file"; then on_hosts=yes; else modules+=,${file%%/src/*}; fi
+  done
+  if [[ -n $modules ]]; then
+    download fetch_for_modules
+    ! tagged_sources "$@" | xargs grep -qF '@Tag("programs")' || download fetch_programs
+    threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$1" -Dtest.excludedGroups=lab -Dtest.mustExist=false "${chosen[@]}"
+  fi
+  [[ $on_hosts == yes || -n $(stories_named "$1" story "${2:-}")$(stories_named "$1" script "${2:-}") ]] || return 0
+  if ! can_lab; then
+    not_run "$1: real hosts" "they need root on Debian or Ubuntu."
+  elif ! download fetch_for_suite "$1"; then
+    record "$1: downloads" 1 0
+  else
+    [[ $on_hosts == no ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $1" "${chosen[@]}"
+    end_labs >/dev/null
+    run_stories "$@"
+    run_scripts "$@"
+  fi
+  return 0
+}
+
+# A lab apart has no outside access.
+fetch_for_suite() { # SUITE
+  local words
+  while read -ru 3 -a words; do
+    "${words[@]}" 3<&- || return
+  done 3< <(rows "$1" fetch)
+}
+
+# Each lab takes the next story that no other has taken.
+run_stories() { # SUITE [NAME]
+  local stories lab number code seconds players=() folder=$logs/$1
+  mapfile -t stories < <(stories_named "$1" story "${2:-}")
+  ((${#stories[@]} > 0)) || return 0
+  mkdir "$folder"
+  has_used_labs=yes
+  for lab in $(seq "$(rows "$1" jobs | grep . || echo "$labs")"); do
+    for number in "${!stories[@]}"; do
+      ! mkdir "$folder/$number" 2>/dev/null || play_story "test$$-$lab" "${stories[number]}" "$folder/$number"
+    done &
+    players+=($!)
+  done
+  wait "${players[@]}"
+  for number in "${!stories[@]}"; do
+    read -r code seconds <"$folder/$number/result" || code=1 seconds=0
+    printf '\n== %s: %s\n' "$1" "${stories[number]}"
+    cat "$folder/$number/log"
+    record "$1: ${stories[number]}" "$code" "$seconds"
+  done
+}
+
+play_story() { # LAB COMMAND FOLDER
+  local since=$SECONDS code=0
+  say "playing $2"
+  # shellcheck disable=SC2086  # the script and its arguments
+  deploy/lab apart "$1" timeout 30m $2 >"$3/log" 2>&1 || code=$?
+  echo "$code $((SECONDS - since))" >"$3/result"
+  deploy/lab apart "$1" end >/dev/null
+}
+
+run_scripts() { # SUITE [NAME]
+  local words
+  while read -ru 3 -a words; do
+    part "$1: ${words[*]}" "${words[@]}" 3<&-
+  done 3< <(stories_named "$1" script "${2:-}")
+}
+
+end_labs() {
+  local lab
+  # shellcheck disable=SC2046  # the players of stories, if there are any
+  kill $(jobs -p) 2>/dev/null || true
+  [[ $has_used_labs == yes ]] || return 0
+  for lab in $(seq "$labs"); do deploy/lab apart "test$$-$lab" end; done
+  has_used_labs=no
+}
+
+lint_go() { (cd deploy/bench/large.d/load && go vet && ! gofmt -l . | grep .); }
