@@ -177,7 +177,7 @@ final class Looks {
         }
         var visit = hostTouched || !isWithin(FRESH, visited.get(host.address()));
         began = clock.elapsed();
-        var seen = observer.lookAgain(host, visit, known);
+        var seen = observer.lookAgain(host, visit, plan.focus(), known);
         if (visit) {
             visited.put(host.address(), clock.elapsed());
         }
@@ -190,7 +190,7 @@ final class Looks {
             return kept(known.with(after.view()), true);
         }
         began = after.at();
-        return kept(observer.lookAround(after.view(), known), true);
+        return kept(observer.lookAround(after.view(), plan.focus(), known), true);
     }
 
     ClusterState atAll() throws InterruptedException {

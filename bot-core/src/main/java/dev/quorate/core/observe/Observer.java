@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import java.util.stream.Stream;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
@@ -136,10 +137,11 @@ public final class Observer {
     }
 
     /// Queries all endpoints again, and the focus's host if `visit` is set. The other hosts keep their views and
-    /// evidence from `known`.
-    public ClusterState lookAgain(HostFocus focus, boolean visit, ClusterState known) throws InterruptedException {
+    /// evidence from `known`. `planned` has all hosts of the plan, because the only member that answers may be on one
+    /// that is not a configured endpoint.
+    public ClusterState lookAgain(HostFocus focus, boolean visit, List<HostFocus> planned, ClusterState known) throws InterruptedException {
         Set<Address> visited = visit ? Set.of(focus.address()) : Set.of();
-        var fresh = settled(List.of(focus), visited, known.hosts());
+        var fresh = settled(Stream.concat(Stream.of(focus), planned.stream()).toList(), visited, known.hosts());
         var hosts = known.hosts().stream()
                 .map(old -> fresh.host(old.address()).orElse(old))
                 .toList();
@@ -147,8 +149,8 @@ public final class Observer {
     }
 
     /// Queries all endpoints again after a visit to one host. That visit counts as the start of this look.
-    public ClusterState lookAround(HostView visited, ClusterState known) throws InterruptedException {
-        var fresh = settled(List.of(), Set.of(), known.hosts());
+    public ClusterState lookAround(HostView visited, List<HostFocus> planned, ClusterState known) throws InterruptedException {
+        var fresh = settled(planned, Set.of(), known.hosts());
         return new ClusterState(
                 fresh.name(),
                 visited.evidence().at(),
