@@ -64,7 +64,6 @@
       docs/development/testing.md has all tags.
     -->
     <test.groups/>
-    <test.sample>small</test.sample>
     <test.excludedGroups>lab,long</test.excludedGroups>
     <!-- A module whose tests silently vanish must not be green. -->
     <test.mustExist>true</test.mustExist>
@@ -597,7 +596,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.sample=${test.sample} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!--
               In the test's own thread JUnit could only interrupt at the deadline, and a blocked read ignores that.
@@ -612,7 +611,7 @@
             </properties>
             <forkedProcessTimeoutInSeconds>${test.processSeconds}</forkedProcessTimeoutInSeconds>
             <!-- The same order on every machine. In deploy it also starts the longest classes early. -->
-            <runOrder>alphabetical</runOrder>
+            <runOrder>reversealphabetical</runOrder>
             <!-- Every class is looked at, whatever its name: with the default patterns a test with an unusual name never ran. -->
             <includes>
               <include>**/*.java</include>
@@ -783,8 +782,8 @@
       <id>crash</id>
       <properties>
         <test.groups>crashes</test.groups>
-        <test.sample>large</test.sample>
-        <test.excludedGroups>lab,long</test.excludedGroups>
+        <test>CrashMatrixTest#*_at_some_moment_*</test>
+        <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>
     </profile>
@@ -795,7 +794,6 @@
         <test.deadline>2h</test.deadline>
         <test.processSeconds>28800</test.processSeconds>
         <test.groups>long</test.groups>
-        <test.sample>large</test.sample>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>

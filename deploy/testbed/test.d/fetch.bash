@@ -20,8 +20,8 @@ fetch_for_modules() {
 
 # The large ones, for the tests tagged `programs`.
 fetch_programs() {
-  if ! { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool && deploy/tools/backup-tool weed; } >/dev/null; then
-    not_run "the checks with Prometheus and S3" "they could not be fetched, see above."
+  if ! { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool; } >/dev/null; then
+    not_run "the checks with Prometheus" "it could not be fetched, see above."
     return 1
   fi
   need_program ansible-inventory ansible-core && need_program "${QUORATE_CHROMIUM:-chromium}" chromium && need_program systemd-analyze systemd

@@ -24,24 +24,26 @@ tagged_sources() { sources_of "${2:-*}" | xargs -r grep -lF "@Tag(\"$1\")" || tr
 has_member() { [[ -n $(stories_named "$1" story "$2")$(stories_named "$1" script "$2")$(tagged_sources "$@") ]]; } # SUITE NAME
 
 run_suite() { # SUITE [NAME]
-  local file modules='' on_hosts=no chosen options
-  read -ra options <<<"$(rows "$1" options | paste -sd' ')"
-  chosen=(-Dtest.sample=large "${options[@]}" ${2:+"-Dtest=$2"})
+  local file modules='' has_host_tests='' needs_lab options
+  read -ra options <<<"-Dtest.sample=large $(rows "$1" options | paste -sd' ') ${2:+-Dtest=$2}"
   for file in $(tagged_sources "$@"); do
-    if grep -qF '@Tag("lab")' "$file"; then on_hosts=yes; else modules+=,${file%%/src/*}; fi
+    if grep -qF '@Tag("lab")' "$file"; then has_host_tests=yes; else modules+=,${file%%/src/*}; fi
   done
-  if [[ -n $modules ]]; then
-    download fetch_for_modules
-    ! tagged_sources "$@" | xargs grep -qF '@Tag("programs")' || download fetch_programs
-    threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$1" -Dtest.excludedGroups=lab -Dtest.mustExist=false "${chosen[@]}"
-  fi
-  [[ $on_hosts == yes || -n $(stories_named "$1" story "${2:-}")$(stories_named "$1" script "${2:-}") ]] || return 0
-  if ! can_lab; then
+  needs_lab=$has_host_tests$(stories_named "$1" story "${2:-}")$(stories_named "$1" script "${2:-}")
+  if [[ -n $needs_lab ]] && ! can_lab; then
     not_run "$1: real hosts" "they need root on Debian or Ubuntu."
+    needs_lab=''
   elif ! download fetch_for_suite "$1"; then
     record "$1: downloads" 1 0
-  else
-    [[ $on_hosts == no ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $1" "${chosen[@]}"
+    needs_lab=''
+  fi
+  if [[ -n $modules ]]; then
+    download fetch_for_modules
+    threads=$(rows "$1" jobs) part "$1: tests" module_tests -pl "${modules#,}" -am "-Dtest.groups=$1" \
+      -Dtest.excludedGroups=lab -Dtest.mustExist=false "${options[@]}"
+  fi
+  if [[ -n $needs_lab ]]; then
+    [[ -z $has_host_tests ]] || part "$1: tests on real hosts" host_tests "-Dtest.groups=lab & $1" "${options[@]}"
     end_labs >/dev/null
     run_stories "$@"
     run_scripts "$@"

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that dependencies point inward only.
+@Tag("slow")
 final class DoorsTest {
     /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
     private static final List<String> PACKAGES = List.of(

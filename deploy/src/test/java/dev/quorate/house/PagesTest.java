@@ -2,13 +2,13 @@ package dev.quorate.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -58,9 +58,8 @@ final class PagesTest {
                         shipped.toString())
                 .redirectErrorStream(true)
                 .start();
-        assertThat(laying.waitFor(1, TimeUnit.MINUTES)).isTrue();
         assertThat(laying.getInputStream()).isEmpty();
-        assertThat(laying.exitValue()).isZero();
+        assertThat(Await.exitCode("the end of the script", laying)).isZero();
 
         assertThat(pages())
                 .allMatch(page -> Files.exists(shipped.resolve(Tree.root().relativize(page))));

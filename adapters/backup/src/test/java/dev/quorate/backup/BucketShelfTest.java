@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Against SeaweedFS on loopback, which checks every signature.
-@Tag("slow")
-@Tag("programs")
+@Tag("long")
+@Tag("adapters")
 final class BucketShelfTest extends PlaceContract {
     @TempDir
     static Path data;

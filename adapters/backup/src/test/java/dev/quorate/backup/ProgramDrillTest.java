@@ -31,10 +31,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Drills with a real etcd.
+@Tag("slow")
 final class ProgramDrillTest {
     @TempDir
     static Path shared;

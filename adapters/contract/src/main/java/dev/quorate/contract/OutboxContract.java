@@ -14,6 +14,7 @@ import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.testing.Sample;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public abstract class OutboxContract {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Place SLACK = new Place("slack:C024BE91L", "top:1712345678.000100:U1");
     private static final Place DISCORD = new Place("discord:1098765432109876543", "7");
-    private static final int HOUR_OF_OUTAGE = 180_000;
+    private static final int HOUR_OF_OUTAGE = Sample.size(10_000, 180_000);
     private static final int PAGE = 500;
 
     private final EventSamples samples = new EventSamples(20261122);

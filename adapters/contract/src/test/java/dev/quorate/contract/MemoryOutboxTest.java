@@ -2,8 +2,10 @@ package dev.quorate.contract;
 
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
+import org.junit.jupiter.api.Tag;
 
 /// The rehearsal's outbox meets the outbox contract, except that it does not survive its process.
+@Tag("store")
 final class MemoryOutboxTest extends OutboxContract {
     @Override
     protected Store store() {

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /// Runs the port's contract tests over the v2 API of a real etcd 3.4, the last version available here that serves it.
 /// The strict reconfiguration check is off, as it is by default in etcd 2.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class HttpEtcdTest extends EtcdV2Contract {
     private static final List<String> AS_ETCD_2 = List.of("--enable-v2", "--strict-reconfig-check=false");
 

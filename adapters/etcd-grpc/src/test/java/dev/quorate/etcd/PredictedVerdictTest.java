@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("binaries")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class PredictedVerdictTest {
     @Parameter
     private Path binary;

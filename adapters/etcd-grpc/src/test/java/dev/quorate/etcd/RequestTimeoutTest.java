@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Measures etcd's own request timeout, on which our deadlines for changes are based.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class RequestTimeoutTest {
     private static final Duration ELECTION = Duration.ofSeconds(2);
 

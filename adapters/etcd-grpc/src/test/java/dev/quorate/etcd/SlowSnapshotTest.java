@@ -27,7 +27,8 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Tests a real etcd with some megabytes over a slow connection. A snapshot's time limit applies to stalls.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class SlowSnapshotTest {
     private static final Duration STILL = Duration.ofSeconds(2);
     private static final int MIB = 1 << 20;

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests a healthy sshd over a faulty connection: half-open, one byte a second, or cut midway.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class FaultyNetworkTest {
     private static final String UNIT = "etcd2.service";
     private static final Duration SHORT = Duration.ofSeconds(2);

@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the real try.sh behind a real sshd.
+@Tag("slow")
 final class HostTrialTest {
     private static final Address HOST = ScriptedHost.ADDRESS;
     private static final Probe.Result MET = new Probe.Result.Met();
@@ -200,6 +202,8 @@ final class HostTrialTest {
         return result(new Probe.Flags(HOST, etcd.toString(), words, List.of(variables)));
     }
 
+    @Tag("long")
+    @Tag("adapters")
     @Test
     void the_v2_api_is_found_in_the_process_then_in_the_log_and_then_among_the_keys() throws Exception {
         var probe = new Probe.WithoutV2(HOST, files.toString());

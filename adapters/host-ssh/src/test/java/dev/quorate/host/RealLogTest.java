@@ -184,6 +184,8 @@ final class RealLogTest {
         }
     }
 
+    @Tag("long")
+    @Tag("adapters")
     @Test
     void right_after_the_beginning_of_a_new_file_the_one_before_says_it() throws Exception {
         try (var member = new RealMember(data, 100_000)) {

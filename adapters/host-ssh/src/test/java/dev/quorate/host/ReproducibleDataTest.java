@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Whether a new member would get all data of a real etcd, as read from its files.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class ReproducibleDataTest {
     private static final byte[] VALUE = {7};
     private static final String[] PATIENT = {"--strict-reconfig-check=false", "--election-timeout=3000"};

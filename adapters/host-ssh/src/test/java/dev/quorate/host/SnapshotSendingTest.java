@@ -64,6 +64,8 @@ final class SnapshotSendingTest {
         host.close();
     }
 
+    @Tag("long")
+    @Tag("adapters")
     @Test
     void sixty_four_mebibytes_arrive_as_they_are_for_root_alone() throws Exception {
         var sha256 = random(LARGE);
@@ -75,6 +77,8 @@ final class SnapshotSendingTest {
     }
 
     /// sshj gives up if the window stays full for three seconds, and drops the last data if closed while it is full.
+    @Tag("long")
+    @Tag("adapters")
     @Test
     void a_host_that_reads_slowly_gets_all_of_it() throws Exception {
         host.behaveFromTheStart(shell -> forReal(shell, stdin -> {

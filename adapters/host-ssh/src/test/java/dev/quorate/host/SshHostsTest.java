@@ -337,6 +337,8 @@ final class SshHostsTest {
     }
 
     /// An action's time is up ten seconds after a lease has ended, when another bot may act.
+    @Tag("long")
+    @Tag("adapters")
     @Test
     void an_act_that_cannot_be_sent_soon_never_is() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());

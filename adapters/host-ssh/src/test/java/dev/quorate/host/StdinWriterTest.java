@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a command's stdin on a failing connection.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class StdinWriterTest {
     @TempDir
     private Path directory;

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A process that is killed in the middle of an append loses no acknowledged event.
-@Tag("slow")
+@Tag("long")
+@Tag("store")
 final class KilledWriterTest {
     @TempDir
     Path directory;

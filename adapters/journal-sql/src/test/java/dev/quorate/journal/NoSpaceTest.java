@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A file size limit makes the kernel refuse a write in the middle of the log. Earlier acknowledged events survive,
 /// and the record continues once there is space.
-@Tag("slow")
+@Tag("long")
+@Tag("store")
 final class NoSpaceTest {
     private static final RunId RUN = Appender.RUN;
 

@@ -4,10 +4,12 @@ import dev.quorate.contract.JournalContract;
 import dev.quorate.core.port.Journal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Runs the Journal contract tests against PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class PostgresqlJournalContractTest extends JournalContract {
     private LoneBot bot;
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Runs the Outbox contract tests against PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
 @Tag("slow")
+@Tag("store")
 final class PostgresqlOutboxContractTest extends OutboxContract {
     private LoneBot bot;
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the Outbox contract tests against an SQLite file.
 @Tag("slow")
+@Tag("store")
 final class SqliteOutboxContractTest extends OutboxContract {
     @TempDir
     Path directory;

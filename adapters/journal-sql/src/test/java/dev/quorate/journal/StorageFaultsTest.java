@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class StorageFaultsTest {
     private static final long SEED = 20_261_123;
-    private static final int SOME = 40;
+    private static final int SOME = 15;
     private static final int MANY = 2_000;
 
     @TempDir

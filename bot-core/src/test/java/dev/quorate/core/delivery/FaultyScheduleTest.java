@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Crash;
 import dev.quorate.core.delivery.ScriptedClient.Fate;
+import dev.quorate.core.testing.Sample;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -12,8 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /// Seeded schedules of everything that can go wrong between us and a chat, and of our own process ending anywhere.
 @Tag("slow")
+@Tag("simulations")
 final class FaultyScheduleTest {
-    private static final int SCHEDULES = 2_500;
+    private static final int SCHEDULES = Sample.size(300, 2_500);
     private static final List<Fate> FAULTS = List.of(
             Fate.TOO_FAST, Fate.UNREACHED, Fate.BROKEN_BEFORE, Fate.BROKEN_AFTER, Fate.CRASH_BEFORE, Fate.CRASH_AFTER);
 

@@ -5,7 +5,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class OutageTest {
     @ParameterizedTest
     @ValueSource(ints = {90, 10})

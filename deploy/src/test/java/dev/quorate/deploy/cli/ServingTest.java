@@ -104,6 +104,8 @@ final class ServingTest {
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }
 
+    @Tag("long")
+    @Tag("packages")
     @Test
     void a_reload_that_cannot_be_applied_leaves_the_bot_as_it_was() throws IOException, InterruptedException {
         var folder = ConfigurationFolder.in(temporary);
@@ -118,6 +120,8 @@ final class ServingTest {
         }
     }
 
+    @Tag("long")
+    @Tag("packages")
     @Test
     void a_reload_that_is_not_applied_fails_and_status_says_so_until_one_is() throws IOException {
         var folder = ConfigurationFolder.in(temporary);
@@ -155,6 +159,8 @@ final class ServingTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
+    @Tag("long")
+    @Tag("packages")
     @Test
     void a_bot_that_was_started_under_nohup_reloads_too() throws IOException, InterruptedException {
         bot.destroyForcibly();
@@ -205,6 +211,8 @@ final class ServingTest {
     }
 
     /// A missing library or a lack of memory throws a Java Error, and systemd relies on the exit code.
+    @Tag("long")
+    @Tag("packages")
     @Test
     void a_start_that_ends_with_an_error_of_java_does_not_exit_with_0() throws IOException, InterruptedException {
         bot.destroyForcibly();
@@ -222,6 +230,8 @@ final class ServingTest {
         }
     }
 
+    @Tag("long")
+    @Tag("packages")
     @Test
     void every_line_of_its_log_is_an_event_of_its_own() throws IOException, InterruptedException {
         try (var reader = bot.inputReader()) {
@@ -235,6 +245,8 @@ final class ServingTest {
         }
     }
 
+    @Tag("long")
+    @Tag("packages")
     @Test
     void ready_means_that_slack_has_the_bot() throws IOException, InterruptedException {
         bot.destroyForcibly();

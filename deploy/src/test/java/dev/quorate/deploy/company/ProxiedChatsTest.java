@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// All three chats have a private authority's certificate, and the bot has a real proxy that demands a login.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class ProxiedChatsTest {
     private static final String SLACK_ROOM = "C024BE91L";
     private static final String SLACK_ALICE = "U024BE7LH";

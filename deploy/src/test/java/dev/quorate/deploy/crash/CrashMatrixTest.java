@@ -2,7 +2,6 @@ package dev.quorate.deploy.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Playing every moment takes more than an hour. With `-Dcrash.seconds`, each operation plays moments in a random order
 /// for that long. `-Dcrash.incidents=ADD_MEMBER,MOVE_LEADER` chooses operations.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 @Tag("crashes")
+@Tag("long")
 final class CrashMatrixTest {
     private static final Duration UNLIMITED = Duration.ofDays(1);
     private static final Duration TIME = Duration.ofSeconds(Long.getLong("crash.seconds", UNLIMITED.toSeconds()));
@@ -40,7 +39,7 @@ final class CrashMatrixTest {
     static Stream<Operation> incidents() {
         var chosen = System.getProperty("crash.incidents", "");
         return chosen.isEmpty()
-                ? Sample.of(1, Stream.of(Operation.values())).stream()
+                ? Stream.of(Operation.values())
                 : Stream.of(chosen.split(",", -1)).map(Operation::valueOf);
     }
 
@@ -51,7 +50,6 @@ final class CrashMatrixTest {
         areWell(incident, folder, FaultPlans::sample, UNLIMITED);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_or_parked_at_any_moment_is_followed_by_one_that_ends_the_run(
@@ -59,7 +57,6 @@ final class CrashMatrixTest {
         areWell(incident, folder, FaultPlans::all, TIME);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_at_any_point_of_its_record_is_followed_by_one_that_ends_the_run(

@@ -32,6 +32,8 @@ final class CrashTest {
         return undisturbed.indexOf(moment) + 1;
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_bot_that_dies_in_the_probes_before_its_first_change_is_followed_by_one_that_probes_again() throws Exception {
         var voted = halt("after 2 Voted");
@@ -41,6 +43,8 @@ final class CrashTest {
                 .containsSubsequence("read probe", "effect Fence");
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_vote_that_was_counted_before_the_crash_starts_the_run_after_it() throws Exception {
         ends(FaultPlan.killedAt(halt("after 2 Voted")), "after 2 Voted");
@@ -54,6 +58,8 @@ final class CrashTest {
                 .doesNotContain("effect Remove");
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_removal_that_the_crash_prevented_is_made_once_after_it() throws Exception {
         assertThat(ends(FaultPlan.killedAt(halt("after 10 Intended step 3")), "after 10 Intended step 3")
@@ -61,12 +67,16 @@ final class CrashTest {
                 .contains("after 12 NotDone step 3", "effect Remove");
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_removal_that_arrives_after_the_next_bot_has_begun_to_look_is_not_made_twice() throws Exception {
         var story = ends(FaultPlan.killedBeforeItArrives(halt("effect Remove")), "effect Remove");
         assertThat(story.lastHalts()).contains("after 12 Verified step 3").doesNotContain("effect Remove");
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_bot_told_to_end_finishes_its_act_and_parks_and_the_next_one_goes_on() throws Exception {
         var story = ends(FaultPlan.parkedAt(halt("effect Remove")), "effect Remove");
@@ -78,6 +88,8 @@ final class CrashTest {
         assertThat(story.lastHalts()).doesNotContain("effect Remove");
     }
 
+    @Tag("long")
+    @Tag("crashes")
     @Test
     void a_counted_vote_does_not_start_a_plan_that_expired_while_nobody_was_there() throws Exception {
         var late = Story.of(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulations")
 final class ForgedDiscordOrdersTest {
     /// Few in each build; docs/measurements.md has the command for all.
-    private static final int ATTEMPTS = Sample.size("quorate.forged", 200, 3_000);
+    private static final int ATTEMPTS = Sample.size("quorate.forged", 600, 3_000);
 
     @Test
     void none_of_thousands_counts_and_each_no_is_told_once_and_the_honest_ones_after_them_count() throws Exception {

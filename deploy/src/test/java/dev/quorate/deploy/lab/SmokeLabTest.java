@@ -24,7 +24,7 @@ final class SmokeLabTest {
             fixture.does("add member node4 at 10.0.1.4", 1, 2, 3);
             fixture.does("remove member 10.0.1.1", 2, 3);
             fixture.endsWithVoters(2, 3, 4);
-            var before = fixture.etcd().data(2);
+            var before = keysAndValues(fixture);
 
             ProceduresLabTest.losesDisk(2);
             ProceduresLabTest.losesDisk(3);
@@ -32,8 +32,14 @@ final class SmokeLabTest {
             fixture.recovers("recover cluster from 10.0.1.4");
 
             fixture.endsWithVoters(2, 3, 4);
-            assertThat(fixture.etcd().data(2)).isEqualTo(before);
+            assertThat(keysAndValues(fixture)).isEqualTo(before);
             assertThat(Lab.get("story")).endsWith("written before");
         }
+    }
+
+    /// Leaves out the revision, which the recovery's test write may raise.
+    private static String keysAndValues(LabFixture fixture) {
+        var data = fixture.etcd().data(2);
+        return data.substring(data.indexOf('['));
     }
 }

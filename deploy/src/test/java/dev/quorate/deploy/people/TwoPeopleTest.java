@@ -21,6 +21,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Checks that approval takes two people, whatever accounts they use. Every account asks once and every other one
 /// approves, using the whole engine and a configuration file. The asker's other accounts never count; all others do.
 @Tag("slow")
+@Tag("simulations")
 final class TwoPeopleTest {
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
 
@@ -70,8 +72,9 @@ final class TwoPeopleTest {
         Map<Account, String> names = new HashMap<>();
         people.forEach((name, accounts) -> accounts.forEach(account -> names.put(account, name)));
         Map<Pair, Answer> answers = new HashMap<>();
+        var askers = Sample.of(6, people.values().stream().flatMap(List::stream));
         try (var engine = engine()) {
-            for (var asker : names.keySet()) {
+            for (var asker : askers) {
                 // In each round everybody votes from one account: none is refused for having voted already.
                 IntStream.range(0, ROOMS.size()).forEach(round -> {
                     var voters = people.values().stream()
@@ -85,7 +88,7 @@ final class TwoPeopleTest {
         }
         assertThat(names).hasSize(120);
         assertThat(people).hasSize(50);
-        assertThat(answers).hasSize(120 * 119);
+        assertThat(answers).hasSize(Sample.size(6, 120) * 119);
         assertThat(answers)
                 .allSatisfy((pair, answer) -> assertThat(answer)
                         .isEqualTo(

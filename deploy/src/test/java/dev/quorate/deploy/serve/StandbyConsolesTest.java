@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /// Several bots on one PostgreSQL, and people at the consoles of those that stand by.
-@Tag("slow")
+@Tag("long")
+@Tag("store")
 final class StandbyConsolesTest {
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");
     private static final String ASK = "replace member 10.0.1.2 because its disk died";

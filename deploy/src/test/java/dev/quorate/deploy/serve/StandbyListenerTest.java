@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two bots on one PostgreSQL; what Slack sends goes to the one that stands by, as a load balancer would have it.
-@Tag("slow")
+@Tag("long")
+@Tag("store")
 final class StandbyListenerTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final String ROOM = "C0OPS0001";

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// PostgreSQL goes away in the middle of a run, while the removal is under way, and comes back. The lease is so long
 /// that nothing here waits for its end.
-@Tag("slow")
+@Tag("long")
+@Tag("store")
 final class StoreOutageTest {
     private static final Choices CHOICES = new Choices("5m", "\"console:ops\"", "");
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");

@@ -12,7 +12,7 @@ final class ForgedSlackOrdersTest {
     @Test
     void none_of_thousands_counts_and_each_no_is_told_once_and_the_honest_ones_after_them_count() throws Exception {
         try (var stage = SlackFixture.opened()) {
-            new ForgedOrders(stage, 20_261_123).tried(Sample.size("quorate.forged", 200, 3_000));
+            new ForgedOrders(stage, 20_261_123).tried(Sample.size("quorate.forged", 600, 3_000));
         }
     }
 }

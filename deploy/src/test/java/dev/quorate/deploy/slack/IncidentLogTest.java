@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What people read in a room of several clusters when a repair does not go as planned.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class IncidentLogTest {
     private static final String ROOM = SlackFixture.OPS;
 

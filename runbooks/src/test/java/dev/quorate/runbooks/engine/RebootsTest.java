@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A host loses power in the middle of a run, and the run ends without a person.
+@Tag("slow")
 class RebootsTest {
     interface Past {
         void befalls(RehearsalBot bot) throws InterruptedException;

@@ -15,6 +15,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.testing.Sample;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
@@ -22,9 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The most advanced copy of the data is never given up, whichever members are healthy.
+@Tag("simulations")
 class FurthestCopyTest {
     private static RunbookCall asking(String line, Scene scene) {
         return new RunbookCall(new RecoverCluster(), "recover cluster from " + line, scene);
@@ -267,7 +270,7 @@ class FurthestCopyTest {
     @Test
     void the_survivor_that_diagnose_advises_is_the_one_that_the_runbook_accepts() {
         var advised = new TreeSet<String>();
-        for (var seed = 0; seed < 200; seed++) {
+        for (var seed = 0; seed < Sample.size(30, 200); seed++) {
             var random = new SplittableRandom(seed);
             var scene = SceneFactory.OLD.loneSurvivor(5).host(2, host -> {
                 host.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER));

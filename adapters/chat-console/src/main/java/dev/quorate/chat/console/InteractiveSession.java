@@ -2,6 +2,7 @@ package dev.quorate.chat.console;
 
 import dev.quorate.core.notice.Escaped;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An interactive session. Prints incoming lines above the prompt. Ctrl-C clears the line, Ctrl-D exits.
 final class InteractiveSession {
+    private static final Duration COMPLETION_TIMEOUT = Duration.ofMillis(500);
+
     private final ClientOptions options;
     private final Prompt prompt;
     private final Transcript transcript;
@@ -22,15 +25,15 @@ final class InteractiveSession {
     private boolean welcomed;
     private volatile @Nullable Integer end;
 
-    InteractiveSession(ClientOptions options, Terminal terminal) {
+    InteractiveSession(ClientOptions options, Terminal terminal, Duration completionTimeout) {
         this.options = options;
-        this.prompt = new Prompt(terminal, options.history());
+        this.prompt = new Prompt(terminal, options.history(), completionTimeout);
         this.transcript = new Transcript(new LineColors(options.color() && prompt.isAnsiTerminal()), options.journal());
     }
 
     static int onThisTerminal(ClientOptions options) throws BotUnreachable {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
-            return new InteractiveSession(options, terminal).run();
+            return new InteractiveSession(options, terminal, COMPLETION_TIMEOUT).run();
         } catch (IOException e) {
             throw new IllegalStateException("a dumb terminal is always there", e);
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,16 +25,17 @@ import org.jline.utils.Status;
 /// The line that a person types on, with its history and completion, and what is printed above and below it.
 final class Prompt {
     private static final String SHOW_STATUS = "quorate-status";
-    private static final int COMPLETION_MILLIS = 500;
 
     private final Terminal terminal;
+    private final Duration completionTimeout;
     private final LineReader reader;
     private final BlockingQueue<List<String>> offers = new ArrayBlockingQueue<>(1);
     private volatile Consumer<String> asks = _ -> {};
     private volatile List<AttributedString> status = List.of();
 
-    Prompt(Terminal terminal, Optional<Path> history) {
+    Prompt(Terminal terminal, Optional<Path> history, Duration completionTimeout) {
         this.terminal = terminal;
+        this.completionTimeout = completionTimeout;
         this.reader = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("quorate")
@@ -131,7 +133,7 @@ final class Prompt {
         offers.clear();
         asks.accept(typed);
         try {
-            var offered = offers.poll(COMPLETION_MILLIS, TimeUnit.MILLISECONDS);
+            var offered = offers.poll(completionTimeout.toMillis(), TimeUnit.MILLISECONDS);
             for (var line : offered == null ? new ArrayList<String>() : offered) {
                 found.add(new Candidate(Escaped.text(line)));
             }

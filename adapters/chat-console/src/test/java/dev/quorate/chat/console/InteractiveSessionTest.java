@@ -140,7 +140,7 @@ final class InteractiveSessionTest {
                 color,
                 history,
                 Duration.ofMillis(10));
-        var task = new FutureTask<>(() -> new InteractiveSession(options, terminal).run());
+        var task = new FutureTask<>(() -> new InteractiveSession(options, terminal, Await.DEADLINE).run());
         Thread.ofPlatform().daemon().start(task);
         return task;
     }

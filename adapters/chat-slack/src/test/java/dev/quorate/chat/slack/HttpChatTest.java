@@ -21,9 +21,11 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Slack over HTTP, from a signed mention to its answer.
+@Tag("slow")
 final class HttpChatTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final String CHANNEL = "C024BE91L";

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /// Tests what the sender relies on under every fault between the bot and Discord: an attempt either reports its
 /// outcome, or reading back reveals it.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class ClientFaultsTest {
     private static final String ROOM = "1100000000000000001";
     private static final int ENTRIES = 400;

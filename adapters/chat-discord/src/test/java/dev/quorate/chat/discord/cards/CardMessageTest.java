@@ -10,6 +10,7 @@ import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -17,10 +18,12 @@ import java.util.stream.Stream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 import net.dv8tion.jda.api.utils.messages.MessageEditData;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// The card in each of its states, letter by letter in golden files.
+@Tag("chats")
 final class CardMessageTest {
     @TestFactory
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
@@ -140,7 +143,7 @@ final class CardMessageTest {
 
     @Test
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
-        for (var steps = 1; steps <= 120; steps++) {
+        for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
             var message = CardMessage.of(card);
             Measure.isWithinLimits(message);

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the product's client library can send to the fake.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class JdaTest {
     private static final String ROOM = "1100000000000000001";
     private static final String ANN = "1000000000000000001";

@@ -98,6 +98,8 @@ final class GatewayTest {
 
     /// JDA reports a failed login the same way as the end of a session. The clock does not pause, so a second session
     /// would start immediately.
+    @Tag("long")
+    @Tag("chats")
     @Test
     void a_login_that_failed_does_not_end_the_session_that_came_of_the_next() {
         gateway = listener.gateway(discord, new SettableClock(new WallClock().now()));
@@ -159,6 +161,8 @@ final class GatewayTest {
     }
 
     /// Otherwise a bot that lost the lease while logging in would stay connected and answer alongside the leader.
+    @Tag("long")
+    @Tag("chats")
     @Test
     void who_is_closed_while_logging_in_begins_no_session() throws InterruptedException {
         var closed = new CountDownLatch(1);

@@ -12,15 +12,18 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// The card in each of its states, letter by letter in golden files.
+@Tag("chats")
 final class CardMessageTest {
     @TestFactory
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
@@ -137,7 +140,7 @@ final class CardMessageTest {
 
     @Test
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
-        for (var steps = 1; steps <= 120; steps++) {
+        for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
             var message = CardMessage.of(card);
             RenderedJson.isWithinLimits(message);

@@ -8,6 +8,7 @@ import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.testing.Sample;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulations")
 final class HostileTextTest extends RenderingContract<Message> {
     private static final BlockRendering RENDERING = new BlockRendering();
-    private static final int FORMS = 2_000;
+    private static final int FORMS = Sample.size(100, 2_000);
 
     @Override
     protected Rendering<Message> rendering() {
