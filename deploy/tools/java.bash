@@ -51,11 +51,11 @@ need_tools() {
 # the compiler, whose packages are closed.
 maven() {
   local options=(
-    --add-exports=jdk.compiler/com.sun.tools.javac.{api,file,main,model,parser,processing,tree,util}=ALL-UNNAMED
-    --add-opens=jdk.compiler/com.sun.tools.javac.{code,comp}=ALL-UNNAMED
+    --add-exports=jdk.compiler/com.sun.tools.javac.{api,file,main,model,parser,processing,tree,util}"=ALL-UNNAMED"
+    --add-opens=jdk.compiler/com.sun.tools.javac.{code,comp}"=ALL-UNNAMED"
     --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m
     # Warnings that nobody can act on: about the toolchain plug-in in a parallel build, and the schema of CycloneDX.
-    -Dorg.slf4j.simpleLogger.log.{org.apache.maven.lifecycle.internal.builder.BuilderCommon,com.networknt}=error -Djansi.noreset=true
+    -Dorg.slf4j.simpleLogger.log.{org.apache.maven.lifecycle.internal.builder.BuilderCommon,com.networknt}"=error" -Djansi.noreset=true
   )
   MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" mvn -B -ntp -Dmaven.compiler.fork=false "$@"
 }

@@ -1,6 +1,5 @@
 package dev.quorate.core.observe;
 
-import java.util.stream.Stream;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
@@ -23,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Looks at a cluster: all endpoints and hosts in parallel, each with its own deadline. A contradictory look is
 /// repeated before it is trusted, because endpoints may differ briefly while a change is being applied. So is a look
@@ -137,9 +137,10 @@ public final class Observer {
     }
 
     /// Queries all endpoints again, and the focus's host if `visit` is set. The other hosts keep their views and
-    /// evidence from `known`. `planned` has all hosts of the plan, because the only member that answers may be on one
-    /// that is not a configured endpoint.
-    public ClusterState lookAgain(HostFocus focus, boolean visit, List<HostFocus> planned, ClusterState known) throws InterruptedException {
+    /// evidence from `known`. `planned` has all hosts of the plan, because the only member that answers may be on
+    /// one that is not a configured endpoint.
+    public ClusterState lookAgain(HostFocus focus, boolean visit, List<HostFocus> planned, ClusterState known)
+            throws InterruptedException {
         Set<Address> visited = visit ? Set.of(focus.address()) : Set.of();
         var fresh = settled(Stream.concat(Stream.of(focus), planned.stream()).toList(), visited, known.hosts());
         var hosts = known.hosts().stream()
@@ -149,7 +150,8 @@ public final class Observer {
     }
 
     /// Queries all endpoints again after a visit to one host. That visit counts as the start of this look.
-    public ClusterState lookAround(HostView visited, List<HostFocus> planned, ClusterState known) throws InterruptedException {
+    public ClusterState lookAround(HostView visited, List<HostFocus> planned, ClusterState known)
+            throws InterruptedException {
         var fresh = settled(planned, Set.of(), known.hosts());
         return new ClusterState(
                 fresh.name(),

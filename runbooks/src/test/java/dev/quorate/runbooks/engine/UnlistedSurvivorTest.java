@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// The only member that answers was added later, so it is not a configured endpoint.
@@ -15,6 +16,10 @@ final class UnlistedSurvivorTest {
             bot.cluster.wipe(2);
             bot.cluster.wipe(3);
             bot.cluster.kill(4);
+            // Where no time passes, a run reuses its last observation.
+            for (var act = 1; act <= 100; act++) {
+                bot.interceptor.beforeAct(act, () -> bot.clock.advance(Duration.ofSeconds(1)));
+            }
 
             finishes(bot, "recover cluster from 10.0.1.4");
 

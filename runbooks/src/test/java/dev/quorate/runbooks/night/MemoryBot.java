@@ -77,7 +77,7 @@ final class MemoryBot implements ChatPort.Live {
 
     /// Returns false if all threads wait.
     boolean takeTurn(Random random) {
-        return scheduler.take(random) || (scheduler.awaitMonitors() && scheduler.take(random));
+        return scheduler.takeYieldedFirst(random) || (scheduler.awaitMonitors() && scheduler.takeYieldedFirst(random));
     }
 
     @Override

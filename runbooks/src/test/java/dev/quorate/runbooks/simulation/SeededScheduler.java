@@ -2,9 +2,9 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -23,6 +23,7 @@ public final class SeededScheduler implements Executor {
     /// The turns that have ended at a monitor, or have yielded, and have not arrived again.
     private final Set<Runnable> blocked = new HashSet<>();
 
+    private Optional<Runnable> yielded = Optional.empty();
     private boolean dead;
 
     @Override
@@ -47,6 +48,16 @@ public final class SeededScheduler implements Executor {
 
     /// Runs one thread until it waits. Returns false if all threads are waiting.
     public boolean take(Random random) {
+        return take(Optional.empty(), random);
+    }
+
+    /// For a thread that yields while it holds a monitor. If others ran first they would queue at that monitor, and the
+    /// JVM would wake them in real time, which no seed repeats.
+    public boolean takeYieldedFirst(Random random) {
+        return take(yielded, random);
+    }
+
+    private boolean take(Optional<Runnable> first, Random random) {
         for (var turn = arriving.poll(); turn != null; turn = arriving.poll()) {
             ready.add(turn);
             blocked.remove(turn);
@@ -54,10 +65,11 @@ public final class SeededScheduler implements Executor {
         if (dead || ready.isEmpty()) {
             return false;
         }
-        var turn = ready.remove(random.nextInt(ready.size()));
+        var turn = first.filter(ready::remove).orElseGet(() -> ready.remove(random.nextInt(ready.size())));
         turn.run();
-        if (EnumSet.of(Thread.State.BLOCKED, Thread.State.RUNNABLE)
-                .contains(threadOf(turn).getState())) {
+        var state = threadOf(turn).getState();
+        yielded = Optional.of(turn).filter(_ -> state == Thread.State.RUNNABLE);
+        if (state == Thread.State.BLOCKED || state == Thread.State.RUNNABLE) {
             blocked.add(turn);
         }
         return true;
