@@ -13,6 +13,11 @@
   <name>Quorate: backup</name>
   <description>Restore drills, and encrypted copies of snapshots in a folder or a bucket.</description>
 
+  <properties>
+    <!-- Java's second compiler pays only for large samples. -->
+    <test.compilers>1</test.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

@@ -13,6 +13,11 @@
   <name>Quorate: journal-sql</name>
   <description>The journal and the outbox on SQL.</description>
 
+  <properties>
+    <!-- Java's second compiler pays only for large samples. -->
+    <test.compilers>1</test.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.quorate</groupId>

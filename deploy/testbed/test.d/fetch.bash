@@ -18,13 +18,12 @@ fetch_for_modules() {
   deploy/tools/backup-tool age >/dev/null || stop 2 "the tests of adapters/backup need age, see above."
 }
 
-# The large ones, for the tests tagged `programs`.
+fetch_browser() { need_program "${QUORATE_CHROMIUM:-chromium}" chromium; }
+
+# For a class that is tagged `programs` and runs outside its suite.
 fetch_programs() {
-  if ! { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool; } >/dev/null; then
-    not_run "the checks with Prometheus" "it could not be fetched, see above."
-    return 1
-  fi
-  need_program ansible-inventory ansible-core && need_program "${QUORATE_CHROMIUM:-chromium}" chromium && need_program systemd-analyze systemd
+  { deploy/tools/prometheus-binary prometheus && deploy/tools/prometheus-binary promtool; } >/dev/null \
+    && need_program ansible-inventory ansible-core && need_program systemd-analyze systemd && fetch_browser
 }
 
 fetch_kubernetes() (

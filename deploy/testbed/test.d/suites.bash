@@ -5,6 +5,8 @@ suite_table=$root/deploy/testbed/test.d/suites.txt
 # So many run side by side.
 labs=2
 has_used_labs=no
+# From the command line. They replace those of the story's row.
+story_arguments=''
 
 suite_names() { awk '!/^#/ && $2 == "about" { print $1 }' "$suite_table"; }
 
@@ -16,7 +18,11 @@ describe_suites() { sed -n 's/^\([a-z]* *\) about  */  \1 /p' "$suite_table"; }
 rows() { sed -n "s/^$1  *$2\( \+\|$\)//p" "$suite_table"; } # SUITE KIND
 
 # Prints the rows of this kind that start the script NAME, or all of them.
-stories_named() { rows "$1" "$2" | awk -v name="${3:-}" '{ script = $1; sub(/.*\//, "", script) } name == "" || script == name'; } # SUITE KIND [NAME]
+stories_named() { # SUITE KIND [NAME]
+  rows "$1" "$2" | awk -v name="${3:-}" -v own="$story_arguments" '
+    { script = $1; sub(".*/", "", script) }
+    name == "" || script == name { print (own == "" ? $0 : $1 " " own) }'
+}
 
 # Prints the test sources with the suite's tag, or only those of this class.
 tagged_sources() { sources_of "${2:-*}" | xargs -r grep -lF "@Tag(\"$1\")" || true; } # SUITE [CLASS]

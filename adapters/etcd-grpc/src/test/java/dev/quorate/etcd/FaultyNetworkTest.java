@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests a healthy real etcd over a faulty connection: delayed by up to thirty seconds, half-open, or cut midway. A
 /// look reports the fault in time, and an unanswered call never counts as done or as not done.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class FaultyNetworkTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Logins in the states that a repair goes through: with a learner, without a quorum, on a log that began anew.
-@Tag("slow")
+@Tag("long")
+@Tag("adapters")
 final class LoginInRepairTest {
     /// For a look that is polled. It expires at a member without a quorum.
     private static final Duration ONE_POLL = Duration.ofSeconds(2);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.testing.Sample;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,15 +22,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares with the real `ansible-inventory`, of the package ansible-core, on generated inventories.
 /// `-Dinventory.seeds=300` tries more.
-@Tag("slow")
 @Tag("programs")
 @Tag("simulations")
+@Tag("long")
 final class AsAnsibleReadsTest {
     @TempDir
     private Path folder;
 
     static IntStream seeds() {
-        return IntStream.range(0, Sample.size("inventory.seeds", 3, 9));
+        return IntStream.range(0, Integer.getInteger("inventory.seeds", 9));
     }
 
     @ParameterizedTest

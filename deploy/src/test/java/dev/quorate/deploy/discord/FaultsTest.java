@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a run while Discord fails: each input counts once, and each bot message appears once and in order.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class FaultsTest {
     private static final Pattern STEP = Pattern.compile("step ([0-9]+) of \\d+: .* Now ");
     private static final Pattern KEY = Pattern.compile("([\\x{e0020}-\\x{e007e}]+)");
@@ -114,8 +115,6 @@ final class FaultsTest {
     }
 
     @Test
-    @Tag("long")
-    @Tag("chats")
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
             throws InterruptedException {
         var plan = trial.asked(DiscordPeople.ALICE, "busy", DiscordFixture.OPS);

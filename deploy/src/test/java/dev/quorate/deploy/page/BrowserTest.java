@@ -42,9 +42,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The pages in a real Chromium. With -Dpictures=true it leaves their pictures in target/pictures/page.
-@Tag("slow")
 @Tag("programs")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+@Tag("monitoring")
 final class BrowserTest {
 
     private static final String HOSTILE = "\"'><img src=x id=hostile onerror=alert(1)><script"

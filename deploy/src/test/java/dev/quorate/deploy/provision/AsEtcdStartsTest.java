@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.testing.Await;
-import dev.quorate.core.testing.Sample;
 import dev.quorate.host.SettingsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares `check` with the real etcd, and our reading of environment files with the real systemd, on generated
 /// files. `-Dsettings.seeds=2000` tries more.
-@Tag("slow")
 @Tag("programs")
 @Tag("simulations")
+@Tag("long")
 final class AsEtcdStartsTest {
     /// It prints what systemd's parser of `EnvironmentFile=` makes of a file, and needs no running systemd.
     private static final String GENERATOR =
@@ -35,7 +34,7 @@ final class AsEtcdStartsTest {
     private Path temporary;
 
     static IntStream seeds() {
-        return IntStream.range(0, Sample.size("settings.seeds", 13, 78));
+        return IntStream.range(0, Integer.getInteger("settings.seeds", 78));
     }
 
     @ParameterizedTest

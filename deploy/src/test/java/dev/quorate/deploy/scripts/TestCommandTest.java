@@ -77,6 +77,7 @@ final class TestCommandTest {
         assertThat(passes("stories", "second"))
                 .contains("played second")
                 .doesNotContain("played first", "played third");
+        assertThat(passes("stories", "first", "--other")).contains("played first --other\n");
         assertThat(passes("SeedsTest#one", "-Dseeds=1"))
                 .containsPattern("-pl runbooks -am -Dtest=SeedsTest#one .* -Dseeds=1\n");
     }

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// bob approves, the store is copied, bob denies, and the copy is put back, in each way that there is. The whole bot
 /// runs
 /// in this process, on its real store.
+@Tag("slow")
 final class BackInTimeTest {
     private static final String WENT_BACK = "My record has gone back in time.";
 
@@ -235,7 +236,8 @@ final class BackInTimeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Tag("store")
     void postgresql_is_backed_up_while_a_bot_leads_and_restored_into_an_empty_database() throws Exception {
         var backup = folder.resolve("backup.db").toString();
         try (var database = PostgresServer.in(folder)) {

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Probes and metrics of bots as `quorate serve` wires them, on real stores.
-@Tag("slow")
+@Tag("long")
+@Tag("monitoring")
 final class LeaderProbesTest {
 
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, new SystemClock());

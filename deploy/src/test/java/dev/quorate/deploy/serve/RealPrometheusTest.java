@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Holds the metrics, the shipped rules and the dashboard against Debian's Prometheus.
-@Tag("slow")
 @Tag("programs")
+@Tag("long")
+@Tag("monitoring")
 final class RealPrometheusTest {
     private static final Path RULES = Path.of("monitoring/quorate.rules.yaml");
     private static final Path RULE_TESTS = Path.of("monitoring/quorate.rules.test.yaml");

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// From the configuration to the page, with the watch switched off.
-@Tag("slow")
+@Tag("long")
+@Tag("monitoring")
 final class ServedPageTest {
     private final SystemClock clock = new SystemClock();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);

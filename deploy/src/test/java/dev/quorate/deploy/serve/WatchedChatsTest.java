@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The served bot speaks first in all three chats, at the watch's real pace.
-@Tag("slow")
+@Tag("long")
+@Tag("monitoring")
 final class WatchedChatsTest {
     private static final String SLACK_ROOM = "C024BE91L";
     private static final String ALICE = "U024BE7LH";

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One decision in two chats: Slack through its own socket, and a console beside it.
-@Tag("slow")
+@Tag("long")
+@Tag("chats")
 final class SlackAndConsoleTest {
     private static final String ASK = "replace member 10.0.1.2 on alpha because its disk died";
 

@@ -103,6 +103,8 @@ class SimulationTest {
         assertThat(kept.world().lived()).isNotEmpty();
     }
 
+    @Tag("long")
+    @Tag("simulations")
     @ParameterizedTest
     @MethodSource("kept")
     void the_same_seed_tells_the_same_story(Kept kept) {

@@ -319,6 +319,8 @@ final class DiscordListenerTest {
         assertNothingForbidden();
     }
 
+    @Tag("long")
+    @Tag("chats")
     @Test
     void a_thousand_presses_are_handled_and_acknowledged() {
         var card = alice.writes(ROOM, "the card");
