@@ -1,7 +1,5 @@
 package dev.quorate.deploy.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorate.core.testing.Await;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +38,11 @@ final class Etcd {
     /// Checks the end of a replacement: three healthy voters without the old id, all with the same data.
     static void endsWithout(String old) {
         Await.until("three healthy voters", Etcd::isHealthy);
-        assertThat(members(3)).hasSize(Lab.HOSTS).doesNotContainKey(old);
+        // The nights compile this class without AssertJ.
+        var members = members(3);
+        if (members.size() != Lab.HOSTS || members.containsKey(old)) {
+            throw new AssertionError("expected three members other than " + old + ": " + members);
+        }
         GATEWAY.awaitSameData(List.of(1, 2, 3));
     }
 
