@@ -61,6 +61,7 @@ maven() {
 }
 
 # Reduces Maven's log to its warnings and errors, and a line for each module and each compilation.
+# The jars of fixtures are empty on purpose in a build without tests.
 build_progress() {
   local line since=$SECONDS
   while IFS= read -r line; do
@@ -68,7 +69,7 @@ build_progress() {
       printf '%4d s  %s %s\n' $((SECONDS - since)) "${BASH_REMATCH[2]}" "${BASH_REMATCH[1]}"
     elif [[ $line =~ ^\[INFO\]\ Compiling\ ([0-9]+\ source\ files?) ]]; then
       printf '%4d s    compiling %s\n' $((SECONDS - since)) "${BASH_REMATCH[1]}"
-    elif [[ $line != '[INFO]'* ]]; then
+    elif [[ $line != '[INFO]'* && $line != *'JAR will be empty'* ]]; then
       say "$line"
     fi
   done
