@@ -11,7 +11,7 @@ start_company() {
   servers=("$CHAT_PID")
   # Bash closes a coprocess's own descriptors in subshells.
   exec {from_chat}<&"${CHAT[0]}" {to_chat}>&"${CHAT[1]}"
-  read -rt 60 chat_urls <&"$from_chat" || stop 1 "the chat did not start."
+  read -rt "$wait_seconds" chat_urls <&"$from_chat" || stop 1 "the chat did not start."
   printf '%s\n' 'Listen 10.0.1.254' 'Port 3128' 'Timeout 600' 'BasicAuth bot open-sesame' >"$work/company/tinyproxy.conf"
   echo '127.0.0.1 chat.corp.test' >"$work/company/hosts"
   # shellcheck disable=SC2016  # for the inner shell
@@ -29,7 +29,7 @@ stop_company() {
 in_chat() { # [PERSON TEXT]
   local posts
   echo "$*" >&"$to_chat"
-  read -rt 30 posts <&"$from_chat"
+  read -rt "$wait_seconds" posts <&"$from_chat"
   echo "$posts"
 }
 

@@ -65,7 +65,7 @@ fixed_conditions() {
   local names name
   read -r operation etcd flavor names <<<"${short_rounds[number - 1]}"
   for name in $names; do holds[$name]=yes; done
-  # Go builds that release. Without Go, deploy/test says that 3.6 is left out.
+  # Go builds that release.
   [[ $etcd != 3.6.17 ]] || command -v go >/dev/null || etcd=3.5.16
 }
 
