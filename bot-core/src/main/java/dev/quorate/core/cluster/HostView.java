@@ -361,15 +361,17 @@ public sealed interface HostView {
                             && !path.equals(onHost("ETCD_DATA_DIR").orElse("") + "/member/wal"));
         }
 
-        /// Returns the size at which the next start's database raises NOSPACE. Zero in the settings means etcd's
-        /// default,
-        /// and a negative number no quota.
+        /// Returns the size at which the next start's database raises NOSPACE, or empty if the setting is no number.
+        /// No setting or zero means etcd's default. A negative number means no quota, which is `Long.MAX_VALUE` here.
+        public Optional<Long> readableQuota() {
+            var text = setting("ETCD_QUOTA_BACKEND_BYTES").filter(value -> !value.isEmpty()).orElse("0");
+            return (configFile.isPresent() ? GoInteger.ofYaml(text) : GoInteger.ofFlag(text))
+                    .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes == 0 ? DEFAULT_QUOTA : bytes);
+        }
+
+        /// Like `readableQuota`, with etcd's default in place of a setting that is no number.
         public long quota() {
-            return setting("ETCD_QUOTA_BACKEND_BYTES")
-                    .filter(text -> text.matches("-?[1-9]\\d{0,17}"))
-                    .map(Long::parseLong)
-                    .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
-                    .orElse(DEFAULT_QUOTA);
+            return readableQuota().orElse(DEFAULT_QUOTA);
         }
 
         /// Whether kubelet runs, so that it starts etcd as soon as the manifest is in its folder.
