@@ -133,6 +133,14 @@ final class SimulatedData {
                 .toList();
     }
 
+    /// Committing the log for a lone start also gives a learner its vote.
+    void commitAlone() {
+        find(member).filter(Member::learner).ifPresent(own -> {
+            put(new Member(member, own.name(), own.peerUrls(), own.clientUrls(), false));
+            index++;
+        });
+    }
+
     void remove(MemberId id) {
         members = members.stream().filter(one -> !one.id().equals(id)).toList();
         removed = plus(removed, id);
