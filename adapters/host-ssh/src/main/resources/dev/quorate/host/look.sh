@@ -257,7 +257,8 @@ if [ -n "$unit" ]; then
   # No interface named is all of them, as `systemctl show` asks.
   properties=$(busctl call org.freedesktop.systemd1 "$path" org.freedesktop.DBus.Properties GetAll s '' 2>&1) ||
     unanswered "busctl: $properties"
-  properties=${properties##*"$newline"}
+  # Cutting off a prefix that is not there takes the shell 50 ms for a text of this length.
+  case $properties in *"$newline"*) properties=${properties##*"$newline"} ;; esac
   say properties "$properties"
   case $properties in *\\[23\']*) properties=$(with_letters "$properties") ;; esac
   drop_ins

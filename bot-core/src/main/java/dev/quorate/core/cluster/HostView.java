@@ -362,9 +362,11 @@ public sealed interface HostView {
         }
 
         /// Returns the size at which the next start's database raises NOSPACE, or empty if the setting is no number.
-        /// No setting or zero means etcd's default. A negative number means no quota, which is `Long.MAX_VALUE` here.
+        /// No setting or zero means etcd's default. A negative number means no quota: `Long.MAX_VALUE`.
         public Optional<Long> readableQuota() {
-            var text = setting("ETCD_QUOTA_BACKEND_BYTES").filter(value -> !value.isEmpty()).orElse("0");
+            var text = setting("ETCD_QUOTA_BACKEND_BYTES")
+                    .filter(value -> !value.isEmpty())
+                    .orElse("0");
             return (configFile.isPresent() ? GoInteger.ofYaml(text) : GoInteger.ofFlag(text))
                     .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes == 0 ? DEFAULT_QUOTA : bytes);
         }

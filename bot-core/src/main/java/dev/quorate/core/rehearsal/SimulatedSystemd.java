@@ -55,7 +55,10 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
             case Action.Enable _ -> enable(host, true);
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);
             // A simulated member commits each entry at once.
-            case Action.CommitLog _ -> done();
+            case Action.CommitLog _ -> {
+                host.data.ifPresent(SimulatedData::commitAlone);
+                yield done();
+            }
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
             case Action.SendSnapshot sent -> {
                 host.entries.add(sent.name());
