@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
@@ -45,6 +46,15 @@ record Stakes(Plan plan) {
     }
 
     private String lossOfRecovery(String host, String verb) {
+        if (!plan.sides().isEmpty()) {
+            var others = plan.sides().stream()
+                    .map(side -> side.stream().map(Address::value).toList())
+                    .filter(side -> !side.contains(host))
+                    .flatMap(List::stream)
+                    .toList();
+            return "Only the data of " + host + " is kept. Writes that are only on " + listed(others, "or") + " " + verb
+                    + " missing from the cluster.";
+        }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
                 || plan.remarks().stream()

@@ -72,6 +72,8 @@ final class Canonical {
                     RestartCheck _,
                     RecoveryCheck.DownWithMore _,
                     RecoveryCheck.Reproducible _,
+                    RecoveryCheck.SelfPromoted _,
+                    RecoveryCheck.FurthestOfSide _,
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.NoOldAlarm _,
                     RecoveryCheck.AllBack _,

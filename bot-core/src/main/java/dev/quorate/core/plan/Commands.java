@@ -72,7 +72,10 @@ public final class Commands {
                     RecoveryCheck.Reached _,
                     ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
             case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashes());
-            case DataCheck.LogCommitted _, RecoveryCheck.Reproducible _ -> List.of();
+            case DataCheck.LogCommitted _,
+                    RecoveryCheck.Reproducible _,
+                    RecoveryCheck.SelfPromoted _,
+                    RecoveryCheck.FurthestOfSide _ -> List.of();
             case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.says("alarm list"));
             case HostCheck.Fenced(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState,MainPID"));
             case HostCheck.Unmasked(var host, var unit) -> List.of(show(host, unit, "LoadState"));

@@ -104,6 +104,7 @@ final class HashedWords {
                 "no alarm is raised, except NOSPACE for a database at its quota of " + quota + " bytes";
             case RecoveryCheck.AllBack(var voters) ->
                 "all " + voters + " voters are healthy, none else is listed, and no alarm but NOSPACE is raised";
+            case RecoveryCheck.SelfPromoted _, RecoveryCheck.FurthestOfSide _ -> "";
             case RecoveryCheck.Reached(var revision) -> "revision is at least " + revision;
         };
     }

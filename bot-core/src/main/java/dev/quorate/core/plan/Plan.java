@@ -51,6 +51,9 @@ public record Plan(
     /// A remark that begins like this announces that the cluster's version changes for good.
     public static final String FINAL_UPGRADE = "WARNING: This plan ends an upgrade. ";
 
+    /// A remark that begins like this announces a start of which nobody knows whether it ends an upgrade.
+    public static final String UNKNOWN_VERSION = "WARNING: This plan may end an upgrade. ";
+
     /// A remark that begins like this compares a cluster that serves with the snapshot, and is shown with the loss.
     public static final String REVISIONS = "The cluster was at revision ";
 
@@ -112,6 +115,15 @@ public record Plan(
                                 .isPresent())
                 .flatMap(step -> step.effects().host().stream())
                 .findFirst();
+    }
+
+    /// Returns the hosts of each side, if the plan rebuilds a split cluster from one of them. Empty for any other plan.
+    public List<List<Address>> sides() {
+        return steps.stream()
+                .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide(_, var sides)
+                        ? sides.stream()
+                        : Stream.empty())
+                .toList();
     }
 
     /// Returns the hosts on which a restore founds the new cluster. Empty for any other plan.

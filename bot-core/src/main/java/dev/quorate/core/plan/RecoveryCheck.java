@@ -236,4 +236,64 @@ public sealed interface RecoveryCheck extends Check {
                             : Verdict.never("revision " + health.revision() + " is lower than " + revision));
         }
     }
+
+    /// The log of a former learner is committed to its end, and makes it a voter.
+    record SelfPromoted(MemberId member, Address host) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return new DataCheck.LogCommitted(host).words() + ", and makes it a voter";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var votes = seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .flatMap(HostView.DataDirectory::database)
+                    .filter(stored -> !stored.learners().contains(member))
+                    .isPresent();
+            return votes
+                    ? new DataCheck.LogCommitted(host).on(seen)
+                    : Verdict.not("the data on " + host + " does not show it as a voter");
+        }
+    }
+
+    /// No host on the same side of a split holds more than this one. People have chosen to give up the other sides,
+    /// however far their data goes. Checked while etcd is fenced everywhere.
+    record FurthestOfSide(Address host, List<List<Address>> sides) implements RecoveryCheck {
+        public FurthestOfSide {
+            sides = sides.stream().map(List::copyOf).toList();
+        }
+
+        @Override
+        public String words() {
+            return "no host on its side holds more than " + host;
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public Optional<Check> reason() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var allies = sides.stream()
+                    .filter(side -> side.contains(host))
+                    .flatMap(List::stream)
+                    .filter(other -> !other.equals(host))
+                    .toList();
+            return new DataCheck.HoldsMost(host, allies).on(seen) instanceof Verdict.Not not
+                    ? not
+                    : Verdict.holds(words());
+        }
+    }
 }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -332,6 +333,36 @@ class CheckTest {
                         both(298, 10).host(1, host -> host.database = host.database.map(end -> end.reproducible(true))),
                         "holds",
                         "index 10"),
+                row(
+                        "a former learner votes",
+                        new RecoveryCheck.SelfPromoted(Scene.id(1), Scene.address(1)),
+                        both(298, 10),
+                        "holds",
+                        "index 10"),
+                row(
+                        "a learner does not",
+                        new RecoveryCheck.SelfPromoted(Scene.id(1), Scene.address(1)),
+                        both(298, 10)
+                                .host(
+                                        1,
+                                        host -> host.database =
+                                                host.database.map(end -> end.with(Set.of(Scene.id(1))))),
+                        "not",
+                        "as a voter"),
+                row(
+                        "only another side has more",
+                        new RecoveryCheck.FurthestOfSide(
+                                Scene.address(1), List.of(List.of(Scene.address(1)), List.of(Scene.address(2)))),
+                        both(298, 10),
+                        "holds",
+                        "its side"),
+                row(
+                        "its own side has more",
+                        new RecoveryCheck.FurthestOfSide(
+                                Scene.address(1), List.of(List.of(Scene.address(1), Scene.address(2)))),
+                        both(298, 10),
+                        "never",
+                        "holds more"),
                 row(
                         "joiners may not",
                         new RecoveryCheck.Reproducible(Scene.address(1)),
