@@ -157,6 +157,10 @@ final class Dialer {
             client.getTransport().setTimeoutMs(deadline.remainingMillis());
             watch(client);
             client.connect(login.address().value(), login.port());
+            if (jump.isEmpty()) {
+                // Otherwise a small packet waits until the one before it is acknowledged.
+                client.getSocket().setTcpNoDelay(true);
+            }
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.of(pinned.objection()

@@ -6,7 +6,8 @@ suffix=$2
 checksums() { as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r sha256sum -- > "$1"' "$1" "$2"; }
 fits() { as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2"; }
 # Byte by byte, which is as sure as a second round of checksums and takes a fifth of its time; diff is not on every host.
-same() { if command -v diff > /dev/null; then as_owner diff -rq --no-dereference -- "$from" "$part" > /dev/null; else fits "$part" "$part.sha256"; fi; }
+has_diff() { command -v diff > /dev/null; }
+same() { as_owner diff -rq --no-dereference -- "$from" "$part" > /dev/null; }
 
 copy() { # FOLDER UNUSED-FOLDER
   from=$1 directory=${1%/*} to=$1.$suffix sums=$1.$suffix.sha256 part=${1%/*}/.${1##*/}.$suffix.part
@@ -44,19 +45,23 @@ copy() { # FOLDER UNUSED-FOLDER
     trap 'exit 3' HUP INT TERM
     as_owner rm -rf -- "$part" "$part.sha256"
     # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
-    # The checksums only read the original, so they are made meanwhile. In a subshell, whose end comes before our traps.
+    # The checksums take longest and only read the original, so they are made meanwhile. In a subshell, whose end comes before our traps.
     (
       checksums "$from" "$part.sha256" &
       as_owner cp -a --sparse=always -- "$from" "$part" || { wait; exit 1; }
+      ! has_diff || same || { wait; exit 3; }
+      as_owner sync -f -- "$part" || { wait; exit 4; }
       wait $! || exit 2
+      has_diff || fits "$part" "$part.sha256" || exit 3
+      as_owner sync -f -- "$part.sha256" || exit 4
     )
     case $? in
       0) ;;
       2) no "the checksums of $from could not be written; nothing was kept" ;;
+      3) no "the copy of $from differs from it; nothing of it was kept" ;;
+      4) no "the copy of $from could not be brought to the disk; nothing of it was kept" ;;
       *) no "$from could not be copied whole; nothing of it was kept" ;;
     esac
-    same || no "the copy of $from differs from it; nothing of it was kept"
-    as_owner sync -f -- "$part.sha256" || no "the copy of $from could not be brought to the disk; nothing of it was kept"
     trap '' HUP INT TERM
     as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; nothing of it was kept"
     trap - EXIT
