@@ -1,11 +1,15 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.AbsentHosts;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -23,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// Manages the looks while a plan runs: when to take a new one, which hosts to visit, and when to reuse the
 /// latest. Each look queries all endpoints. A host is visited again after an action there, or when its last
 /// visit is stale. A look's age comes from the monotonic clock, not from its timestamp.
-final class Looks {
+///
+/// The hosts that a recovery does without are polled in the background. Only `everywhere` waits for them.
+final class Looks implements AutoCloseable {
     /// How old a look may be to act on it.
     private static final Duration FRESH = Duration.ofMillis(500);
 
@@ -34,6 +40,7 @@ final class Looks {
     private static final Duration ROUND = Duration.ofSeconds(5);
 
     private final Plan plan;
+    private final AbsentHosts absent;
     private final Observer observer;
     private final DetailedLook closer;
     private final Writes writes;
@@ -60,11 +67,12 @@ final class Looks {
     /// The step that the looks are for.
     private Optional<Step> step = Optional.empty();
 
-    Looks(Plan plan, Observer observer, DetailedLook closer, Writes writes, Clock clock) {
+    Looks(Plan plan, Watched cluster, Clock clock) {
         this.plan = plan;
-        this.observer = observer;
-        this.closer = closer;
-        this.writes = writes;
+        this.absent = new AbsentHosts(cluster, clock);
+        this.observer = new Observer(absent, clock);
+        this.closer = new DetailedLook(absent, clock);
+        this.writes = new Writes(cluster.etcd());
         this.clock = clock;
         this.focus = plan.focus().stream().findFirst();
     }
@@ -79,7 +87,10 @@ final class Looks {
     /// is fresh and covers this step's host. Since then the bot has written only journal lines, or files that
     /// the host's own look has seen.
     ClusterState before(Mark mark) throws InterruptedException {
-        if (latest.isEmpty() || (!mark.isBack() && mustSeeAll(plan.step(mark.step()), latest.get()))) {
+        if (latest.isEmpty() || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
+            return everywhere();
+        }
+        if (!mark.isBack() && mustSeeAll(plan.step(mark.step()), latest.get())) {
             return closer(atAll());
         }
         return isYoung() && !outdated && isFocusSeen() ? closer(latest.get()) : again();
@@ -92,8 +103,9 @@ final class Looks {
         return closer(latest.isPresent() && focus.isPresent() ? again(focus.get(), latest.get()) : atAll());
     }
 
-    /// Queries all endpoints and visits all hosts.
+    /// Queries all endpoints and visits all hosts, and waits for the lost ones too.
     ClusterState everywhere() throws InterruptedException {
+        absent.stopPolling();
         return closer(atAll());
     }
 
@@ -102,7 +114,7 @@ final class Looks {
     ClusterState waiting(Duration since) throws InterruptedException {
         return isWithin(ROUND, since) || visited.values().stream().allMatch(at -> isWithin(ROUND, at))
                 ? again()
-                : everywhere();
+                : closer(atAll());
     }
 
     private ClusterState closer(ClusterState seen) throws InterruptedException {
@@ -121,6 +133,25 @@ final class Looks {
     /// Adds to the look the data on this step's host, which is read while nothing runs there.
     ClusterState atData(ClusterState seen) {
         return focus.map(host -> closer.atData(host, seen)).orElse(seen);
+    }
+
+    /// A poll may notice a host's return a few seconds late, which is too late for these steps.
+    private boolean decidesWhichDataServes(Mark mark, ClusterState seen) {
+        var attempt = new StepAttempt(plan, mark);
+        var starts = !attempt.isNothing()
+                && attempt.actions().stream()
+                        .anyMatch(action -> action.effects().mayStartEtcd());
+        return (starts && (mark.isBack() || !(seen.health() instanceof ClusterHealth.Clear)))
+                || (attempt.step().pointOfNoReturn() && attempt.step().risk() == Risk.DISASTER);
+    }
+
+    /// Returns the hosts that were out of reach when a recovery or a restore was planned.
+    private List<Address> lostHosts() {
+        var facts = plan.fingerprint().facts();
+        var isRecovery = plan.risk() == Risk.DISASTER || Fingerprint.NO_QUORUM.equals(facts.get("cluster"));
+        return plan.fingerprint().hosts().stream()
+                .filter(host -> isRecovery && Fingerprint.NOT_REACHED.equals(facts.get("machine/" + host)))
+                .toList();
     }
 
     /// In a disaster, a member that no endpoint shows may come back at any moment.
@@ -196,6 +227,7 @@ final class Looks {
     ClusterState atAll() throws InterruptedException {
         began = clock.elapsed();
         var seen = observer.look(plan.focus());
+        absent.startPolling(lostHosts(), seen);
         seen.hosts().forEach(host -> visited.put(host.address(), clock.elapsed()));
         return kept(seen, true);
     }
@@ -218,5 +250,10 @@ final class Looks {
         hostTouched = hostTouched && !visited;
         seenAfter = Optional.empty();
         return seen;
+    }
+
+    @Override
+    public void close() {
+        absent.stopPolling();
     }
 }

@@ -10,10 +10,8 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.StartText;
 import dev.quorate.core.observe.DetailedLook;
-import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
@@ -80,12 +78,7 @@ final class StepRunner implements AutoCloseable {
         this.ledger = ledger;
         this.clock = clock;
         this.goingDown = goingDown;
-        this.looks = new Looks(
-                plan,
-                new Observer(cluster, clock),
-                new DetailedLook(cluster, clock),
-                new Writes(cluster.etcd()),
-                clock);
+        this.looks = new Looks(plan, cluster, clock);
         var past = new FurthestSeen(store.sightings(), ledger.lineages());
         this.gate =
                 new GatedStarts(plan, looks, seen -> past.recall(seen, cluster.inventory()), clock, this::isHeldBack);
@@ -482,6 +475,7 @@ final class StepRunner implements AutoCloseable {
 
     @Override
     public void close() {
+        looks.close();
         hostLog.close();
     }
 }

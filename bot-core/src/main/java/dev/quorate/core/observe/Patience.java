@@ -28,8 +28,8 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
         ANSWER
     }
 
-    private static final Duration ENDPOINT = Duration.ofSeconds(2);
-    private static final Duration HOST = Duration.ofSeconds(5);
+    static final Duration ENDPOINT = Duration.ofSeconds(2);
+    static final Duration HOST = Duration.ofSeconds(5);
     /// The second try for an ANSWER, where no login tells whether the host lives.
     private static final Duration ONCE_MORE = Duration.ofMillis(600);
 
@@ -184,7 +184,7 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
         return second;
     }
 
-    private static boolean isAway(HostView view) {
+    static boolean isAway(HostView view) {
         return view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
     }
 

@@ -39,6 +39,11 @@ public interface Clock {
         return Duration.ZERO;
     }
 
+    /// Whether time passes by itself. Simulated time passes only when somebody pauses.
+    default boolean isRealTime() {
+        return false;
+    }
+
     /// Waits. An interrupt means that the bot is shutting down.
     void pause(Duration time) throws InterruptedException;
 }

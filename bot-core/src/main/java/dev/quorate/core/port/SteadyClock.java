@@ -32,6 +32,11 @@ record SteadyClock(Clock clock) implements Clock {
     }
 
     @Override
+    public boolean isRealTime() {
+        return clock.isRealTime();
+    }
+
+    @Override
     public void pause(Duration time) throws InterruptedException {
         clock.pause(time);
     }

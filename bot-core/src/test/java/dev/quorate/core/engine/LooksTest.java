@@ -6,10 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.observe.DetailedLook;
-import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
@@ -173,12 +170,7 @@ final class LooksTest {
 
     private Looks looks(Plan plan, Clock watch) {
         var watched = new Watched(cluster.inventory(List.of("console:ops")), cluster, visitors);
-        return new Looks(
-                plan,
-                new Observer(watched, watch),
-                new DetailedLook(watched, watch),
-                new Writes(watched.etcd()),
-                watch);
+        return new Looks(plan, watched, watch);
     }
 
     private String visitsBefore(Looks looks, Mark mark) throws InterruptedException {

@@ -49,6 +49,11 @@ public final class SystemClock implements Clock {
     }
 
     @Override
+    public boolean isRealTime() {
+        return true;
+    }
+
+    @Override
     public void pause(Duration time) throws InterruptedException {
         Thread.sleep(time);
     }
