@@ -6,20 +6,21 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds a quota in the settings on disk that the member's database already fills. etcd starts with it, and at the next
+/// Finds a quota of the next start that the member's database already fills. etcd starts with it, and at the next
 /// write raises the alarm NOSPACE, which stops writes on all members.
 record NextQuota(ExaminedHost host, UnitFacts unit) {
 
@@ -28,28 +29,48 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
 
     /// Returns nothing where the alarm is raised already: the start then changes nothing, and may be part of the cure.
     Optional<Lack> exceededBy(StartRequest start) {
-        var quota = unit.quota();
+        var quota = quota(start);
         return database(start)
-                .filter(_ -> isQuotaKnown())
-                .filter(database -> database.bytes() >= quota && quota < start.fullAt())
+                .filter(database -> fills(database.bytes(), quota.bytes(), start) && quota.bytes() < start.fullAt())
                 .filter(database -> start.fullAt() != Long.MAX_VALUE
                         || database.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE))
                 .map(database -> new Lack(
-                        StartTrial.Kind.SETTING,
-                        "the database has " + Figures.bytes(database.bytes())
-                                + ", and the quota in its settings is only " + Figures.bytes(quota),
-                        "On " + host.address() + ", raise quota-backend-bytes to at least " + 2 * database.bytes()
-                                + " in " + new HostCures(host).settings()
-                                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.")));
+                        StartTrial.Kind.SETTING, why(database.bytes(), quota), instead(database.bytes(), quota)));
     }
 
-    /// A wrapper script or an image may set a quota that the unit does not show.
-    private boolean isQuotaKnown() {
-        return unit.setting("ETCD_QUOTA_BACKEND_BYTES").isPresent()
-                || (EtcdCommand.of(unit).isPresent()
-                        && unit.container()
-                                .filter(container -> !container.unread().isEmpty())
-                                .isEmpty());
+    private MemberQuota quota(StartRequest start) {
+        return MemberQuota.on(host.address(), host.seen(), start.pending().stopped());
+    }
+
+    /// A member that comes back with the quota of the others needs no room for a request: they are as close to it, and
+    /// `free space` may need its vote.
+    private boolean fills(long bytes, long quota, StartRequest start) {
+        return bytes >= quota
+                || (MemberQuota.isNearlyFull(bytes, quota)
+                        && (start.kind() == StartRequest.Kind.NEW_MEMBER
+                                || MemberQuota.smallestBesides(host.address(), host.seen(), Set.of())
+                                        .filter(others -> quota < others)
+                                        .isPresent()));
+    }
+
+    private String why(long bytes, MemberQuota quota) {
+        var unread = "I cannot read the quota in its settings. ";
+        var source = switch (quota.source()) {
+            case SETTINGS -> "the quota in its settings is only ";
+            case OWN_METRIC -> unread + "It runs with only ";
+            case OTHER_MEMBERS -> unread + "Another member has only ";
+            case DEFAULT -> unread + "etcd's default is only ";
+        };
+        return "the database has " + Figures.bytes(bytes) + ", and " + source + Figures.bytes(quota.bytes());
+    }
+
+    private String instead(long bytes, MemberQuota quota) {
+        return "On " + host.address() + ", raise quota-backend-bytes to at least " + 2 * bytes + " in "
+                + new HostCures(host).settings()
+                + (quota.source() == MemberQuota.Source.SETTINGS
+                        ? ""
+                        : ". Write it there as a plain number, and take it out of any wrapper script")
+                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
     }
 
     private Optional<Database> database(StartRequest start) {
@@ -60,7 +81,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
                     .map(snapshot -> new Database(snapshot.bytes(), snapshot.alarms()))
                     .findFirst();
         }
-        // A new member gets the database of whichever member leads.
+        // A new member ends up with the database of whichever member leads. Its plan takes care of a `LogReplay`.
         var sources = start.kind() == StartRequest.Kind.NEW_MEMBER
                 ? seen.addresses().stream()
                         .filter(other -> !other.equals(host.address())
@@ -69,24 +90,25 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
                                         || !start.givenUp().isEmpty()
                                         || answer(other).isPresent()))
                 : Stream.of(host.address());
-        return sources.flatMap(source -> databaseOn(source).stream()).max(Comparator.comparingLong(Database::bytes));
+        return sources.flatMap(source -> databaseOn(source, start).stream())
+                .max(Comparator.comparingLong(Database::bytes));
     }
 
-    private Optional<Database> databaseOn(Address source) {
+    private Optional<Database> databaseOn(Address source, StartRequest start) {
         return answer(source)
                 .map(view -> view.status().dbBytes())
                 .or(() -> stored(source).map(DatabaseEnd::bytes))
-                .map(bytes -> new Database(bytes, alarms()));
+                .map(bytes -> new Database(bytes, alarms(start)));
     }
 
     /// Without a quorum, the furthest copy tells the alarms, since a member that was down has missed their end. Where
     /// that copy is in use and was not read, the member's own alarms count if it is as full.
-    private List<Alarm> alarms() {
+    private List<Alarm> alarms(StartRequest start) {
         var seen = host.seen();
         var furthest = Copy.furthestFirst(seen.addresses(), other -> Copy.on(other, seen))
                 .getFirst();
         var isAsFull = answer(furthest)
-                .filter(view -> view.status().dbBytes() >= unit.quota())
+                .filter(view -> view.status().dbBytes() >= quota(start).bytes())
                 .isPresent();
         return host.quorum()
                 .map(ClusterHealth.Clear::alarms)

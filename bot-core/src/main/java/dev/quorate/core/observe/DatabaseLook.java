@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.OpenRun;
@@ -43,13 +44,30 @@ public record DatabaseLook(ClusterReader cluster) {
     /// Prepares the look for planning.
     public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
         if (!runbook.details().contains(Detail.DATABASES) && !runbook.details().contains(Detail.USAGE)) {
-            return runbook.touchesMembers() ? withClusterVersion(seen) : seen;
+            return runbook.touchesMembers() ? withHiddenQuotas(withClusterVersion(seen)) : seen;
         }
         var sampled = sampled(seen);
         return source(sampled)
                 .filter(one -> runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
                 .map(one -> withUsage(one, FOR_A_PLAN))
                 .orElse(sampled);
+    }
+
+    /// Adds the metrics of the members that answer, if some unit does not show its quota.
+    ClusterState withHiddenQuotas(ClusterState seen) {
+        return MemberQuota.isHiddenIn(seen)
+                ? with(
+                        seen,
+                        seen.answered().stream()
+                                .filter(view -> view.status().version().generation() == Generation.V3
+                                        && !view.status().learner())
+                                .filter(view -> seen.exam()
+                                        .of(view.endpoint())
+                                        .flatMap(Vitals::latest)
+                                        .isEmpty())
+                                .map(view -> Map.entry(view.endpoint(), vitals(view, seen)))
+                                .toList())
+                : seen;
     }
 
     /// While a member is down, only the cluster's version shows whether an upgrade is under way.

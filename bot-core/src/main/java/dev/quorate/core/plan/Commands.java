@@ -53,7 +53,11 @@ public final class Commands {
             case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
             case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ -> List.of(etcdctl.status());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
-            case SpaceCheck.MayBlock _, SpaceCheck.Shrunk _, SpaceCheck.BelowQuota _ -> List.of(etcdctl.status());
+            case SpaceCheck.MayBlock _,
+                    SpaceCheck.Shrunk _,
+                    SpaceCheck.BelowQuota _,
+                    SpaceCheck.Replayed _,
+                    SpaceCheck.FitsQuota _ -> List.of(etcdctl.status());
             case SpaceCheck.Compacted _ -> List.of();
             case SpaceCheck.Disarmed _ -> List.of(etcdctl.says("alarm list"));
             case SpaceCheck.TakesWrites _ -> List.of(etcdctl.says("lease grant 60"));

@@ -6,6 +6,9 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.Url;
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -137,6 +140,56 @@ public sealed interface SpaceCheck extends Check {
                                     + Amounts.bytes(full.fileBytes()) + ", and its quota is "
                                     + Amounts.bytes(full.quota().orElseThrow()) + ". " + STILL_FULL))
                             .orElse(Verdict.holds(words())));
+        }
+    }
+
+    /// The learner has caught up, and has had time for the compactions that it replayed. They run in the background,
+    /// and no look shows their end.
+    record Replayed(Url peerUrl) implements SpaceCheck {
+        @Override
+        public String words() {
+            return "the learner at " + peerUrl + " has kept up with the leader for "
+                    + lasting().toSeconds() + " s";
+        }
+
+        @Override
+        public Duration lasting() {
+            return Duration.ofSeconds(10);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
+        }
+    }
+
+    /// A new member that runs without a quota can get this one back. A file that is no larger than the leader's owes
+    /// nothing to the replay, and is left to the gate.
+    record FitsQuota(Url peerUrl, long quota) implements SpaceCheck {
+        @Override
+        public String words() {
+            return "the database of the new member fits its quota of " + Amounts.bytes(quota);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.clearly(
+                    seen,
+                    health -> health.withPeerUrl(peerUrl)
+                            .map(member -> whileServing(seen, member.id(), own -> on(own, health.leader())))
+                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
+        }
+
+        private Verdict on(MemberDatabase own, MemberId leader) {
+            var size = "the database of " + own.where() + " has " + Amounts.bytes(own.fileBytes())
+                    + ", and its quota is " + Amounts.bytes(quota);
+            var isLikeLeader = own.seen()
+                    .answeringAs(leader)
+                    .filter(view -> own.fileBytes() <= view.status().dbBytes())
+                    .isPresent();
+            return isLikeLeader || !MemberQuota.isNearlyFull(own.fileBytes(), quota)
+                    ? Verdict.holds(size)
+                    : Verdict.not(size + ". A restart of etcd there defragments it again. It is still too large");
         }
     }
 

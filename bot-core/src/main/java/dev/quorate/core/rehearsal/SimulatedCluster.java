@@ -94,6 +94,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         this.world = new SimulatedWorld(size, version, clock);
         this.mishaps = new InjectedFailures(clock);
         this.databases = new SimulatedDatabases(this, world, clock);
+        world.onStart = databases::open;
         this.etcd = new SimulatedEtcd(world, databases, mishaps, clock);
         this.hosts = new SimulatedHosts(world, mishaps, clock);
     }
@@ -304,7 +305,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
         settle();
-        return hosts.look(host, focus);
+        return databases.measured(hosts.look(host, focus));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Usage;
@@ -26,6 +27,9 @@ public final class SimulatedDatabases {
     private final SimulatedWorld world;
     private final Clock clock;
     private final Map<SimulatedData, Long> files = new HashMap<>();
+    /// The history in each log that is still whole. Neither a compaction nor a defragmentation shortens a log.
+    private final Map<SimulatedData, Long> logs = new HashMap<>();
+
     private final Map<Address, Duration> blockedUntil = new HashMap<>();
     private long live = 16_384;
     private long history;
@@ -33,6 +37,8 @@ public final class SimulatedDatabases {
     private boolean kubernetes;
     private Duration pause = Duration.ZERO;
     private int mostBlocked;
+    private boolean isReplaying;
+    private boolean defragmentsAtStart = true;
 
     SimulatedDatabases(Object lock, SimulatedWorld world, Clock clock) {
         this.lock = lock;
@@ -46,8 +52,16 @@ public final class SimulatedDatabases {
             live = liveBytes;
             history = historyBytes;
             quota = quotaBytes;
+            world.hosts.forEach(host -> host.data.ifPresent(data -> logs.merge(data, historyBytes, Math::max)));
             world.endpoints().forEach(url -> resize(url.address(), live + history + freeBytes));
             raiseIfFull();
+        }
+    }
+
+    /// The members' logs hold this much history, of which their databases were rid earlier.
+    public void keepInLogs(long historyBytes) {
+        synchronized (lock) {
+            world.hosts.forEach(host -> host.data.ifPresent(data -> logs.put(data, historyBytes)));
         }
     }
 
@@ -59,6 +73,12 @@ public final class SimulatedDatabases {
                         data.append(world.raft.nextNumber(), clock.now());
                         data.newest = data.newest.leaving(left);
                     }));
+        }
+    }
+
+    public void skipDefragmentationAtStart() {
+        synchronized (lock) {
+            defragmentsAtStart = false;
         }
     }
 
@@ -86,6 +106,56 @@ public final class SimulatedDatabases {
         synchronized (lock) {
             return mostBlocked;
         }
+    }
+
+    /// What a start does to the file. A new member replays a log that is whole, and so grows by all its history.
+    void open(SimulatedMember member) {
+        var settings = member.host.environment();
+        if (member.data.index == 0) {
+            world.raft.peersOf(member.data).stream()
+                    .filter(SimulatedMember::leads)
+                    .map(leader -> logs.getOrDefault(leader.data, 0L))
+                    .filter(log -> log > 0)
+                    .forEach(log -> {
+                        logs.put(member.data, log);
+                        files.put(member.data, live + log);
+                        isReplaying = true;
+                    });
+        } else if ("1".equals(settings.get("ETCD_SNAPSHOT_COUNT"))) {
+            logs.remove(member.data);
+        } else if (defragmentsAtStart
+                && (member.host.runs.isAtLeast(3, 5, 0)
+                        ? settings.keySet().stream()
+                                .anyMatch(name -> name.endsWith("_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES"))
+                        : member.host.files.values().stream()
+                                .anyMatch(text -> text.contains("etcdctl defrag --data-dir")))) {
+            files.put(member.data, usedBytes());
+        }
+    }
+
+    /// Adds what the log and the database have grown by to the size of the member's files.
+    HostView measured(HostView view) {
+        long grown = dataOn(view.address())
+                .map(data -> logs.getOrDefault(data, 0L) + fileBytes(view.address()) - EMPTY_FILE)
+                .orElse(0L);
+        return grown > 0 && view instanceof HostView.Reached(var address, var evidence, var facts)
+                ? new HostView.Reached(
+                        address,
+                        evidence,
+                        new HostView.Facts(
+                                facts.machineId(),
+                                facts.bootId(),
+                                facts.hostName(),
+                                facts.skew(),
+                                facts.owner(),
+                                facts.data(),
+                                facts.freeBytes(),
+                                facts.memberBytes() + grown,
+                                facts.etcdVersion(),
+                                facts.tools(),
+                                facts.symptoms(),
+                                facts.toolVersions()))
+                : view;
     }
 
     long fileBytes(Address host) {
@@ -152,6 +222,10 @@ public final class SimulatedDatabases {
 
     /// A member that dies meanwhile keeps its old file.
     void settle() {
+        if (isReplaying) {
+            isReplaying = false;
+            raiseIfFull();
+        }
         blockedUntil
                 .keySet()
                 .removeIf(host -> world.at(host).filter(found -> found.running).isEmpty());

@@ -31,7 +31,9 @@ final class SimulatedMember {
         this.data = data;
         var settings = host.environment();
         name = settings.getOrDefault("ETCD_NAME", "default");
-        quota = Optional.ofNullable(settings.get("ETCD_QUOTA_BACKEND_BYTES")).map(Long::valueOf);
+        quota = Optional.ofNullable(settings.get("ETCD_QUOTA_BACKEND_BYTES"))
+                .map(Long::valueOf)
+                .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes);
     }
 
     boolean leads() {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// The state of the simulation: the hosts, and the members that run on them. It settles as time passes. Guarded by its
@@ -35,6 +36,9 @@ final class SimulatedWorld {
     SimulatedData agreed;
     /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
     int leastTolerance = Integer.MAX_VALUE;
+
+    /// Is told of each process that has started, before it meets a leader.
+    Consumer<SimulatedMember> onStart = _ -> {};
 
     private final Clock clock;
     private final int members;
@@ -167,5 +171,6 @@ final class SimulatedWorld {
 
     private void start(SimulatedHost host) {
         new SimulatedStart(this, host, host.environment(), clock.now()).run();
+        host.process.ifPresent(onStart);
     }
 }

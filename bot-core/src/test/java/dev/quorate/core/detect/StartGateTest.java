@@ -241,11 +241,40 @@ class StartGateTest {
     }
 
     @Test
-    void a_quota_that_a_script_may_set_is_not_taken_for_the_default() {
+    void a_quota_that_a_script_may_set_is_taken_from_the_other_members() {
         var large =
                 besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
         assertThat(refusal(large)).contains("the quota in its settings is only 2.0 GiB");
-        assertThat(verdict(large.host(1, host -> host.arguments = List.of("/opt/run-etcd"))))
+        large.host(1, host -> host.arguments = List.of("/opt/run-etcd"));
+        assertThat(refusal(large))
+                .contains(
+                        "I cannot read the quota",
+                        "Another member has only 2.0 GiB",
+                        "take it out of any wrapper script");
+        assertThat(verdict(large.host(2, quota("8000000000")).host(3, quota("8000000000"))))
                 .isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void an_unknown_quota_bars_only_a_database_beyond_the_default_and_only_until_the_unit_shows_it() {
+        var scene = besideQuorum();
+        List.of(1, 2, 3).forEach(number -> scene.host(number, host -> host.arguments = List.of("/opt/run-etcd")));
+        assertThat(verdict(scene)).isEqualTo(new StartVerdict.Safe());
+        scene.host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
+        assertThat(refusal(scene)).contains("etcd's default is only 2.0 GiB");
+        assertThat(refusal(scene.host(1, quota("8G")))).contains("plain number");
+        assertThat(verdict(scene.host(1, quota("8000000000")))).isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void a_quota_below_that_of_the_others_needs_room_for_a_request() {
+        var tight = quota(String.valueOf(21 << 20));
+        var scene = withSmallQuota().host(1, tight);
+        assertThat(refusal(scene)).contains("is only 21 MiB");
+        assertThat(verdict(scene.host(2, tight).host(3, tight))).isEqualTo(new StartVerdict.Safe());
+    }
+
+    private static Consumer<SceneHost> quota(String value) {
+        return host -> host.environment.put("ETCD_QUOTA_BACKEND_BYTES", value);
     }
 }

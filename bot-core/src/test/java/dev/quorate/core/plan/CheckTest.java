@@ -561,6 +561,13 @@ class CheckTest {
                 row("running", new RestartCheck.Resumed(HOST, "etcd2.service"), Scene.of(3), "holds", "is active"),
                 row("as large", new SpaceCheck.Shrunk(Scene.id(2), 1), Scene.of(3), "not", "still has"),
                 row("unconfirmed", new SpaceCheck.Compacted(Scene.id(2), 41), Scene.of(3), "not", "not confirmed"),
+                row("caught up", new SpaceCheck.Replayed(Scene.peer(2)), Scene.of(3), "holds", "0 entries behind"),
+                row(
+                        "small",
+                        new SpaceCheck.FitsQuota(Scene.peer(2), 1L << 30),
+                        Scene.of(3),
+                        "holds",
+                        "its quota is 1.0 GiB"),
                 row("no quota known", new SpaceCheck.BelowQuota(), Scene.of(3), "holds", "below their quota"),
                 row(
                         "raised",

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.provision;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
@@ -143,6 +144,8 @@ public final class Provisioning {
     }
 
     private List<String> remarks() {
-        return new ProvisionRemarks(seen, host, own(), clientPorts(), peerPorts()).list();
+        var usual = new ProvisionRemarks(seen, host, own(), clientPorts(), peerPorts()).list();
+        return Stream.concat(usual.stream(), LogReplay.warningFor(host.address(), seen).stream())
+                .toList();
     }
 }

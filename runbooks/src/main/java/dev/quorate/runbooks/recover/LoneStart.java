@@ -57,7 +57,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// Computes the overrides for each joining host in turn; any of them may end in a refusal.
     private Planned joined(Overrides forced, List<EtcdHost> left, List<Joining> joining) {
         if (left.isEmpty()) {
-            return plan(forced, joining);
+            return plan(forced, joining).remarking(Joining.remarks(joining));
         }
         var next = left.getFirst();
         return JoinedMembers.after(cluster, chosen, joining)

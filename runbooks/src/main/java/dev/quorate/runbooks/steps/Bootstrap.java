@@ -13,12 +13,21 @@ import java.util.stream.Collectors;
 ///
 /// - `others`: all current members. Joining compares only peer URLs and needs unique names.
 /// - `name`: the joining member's name
-public record Bootstrap(List<Seat> others, String name, List<Url> own) {
+/// - `more`: other variables that replace the member's own for the join
+public record Bootstrap(List<Seat> others, String name, List<Url> own, Map<String, String> more) {
+    public Bootstrap(List<Seat> others, String name, List<Url> own) {
+        this(others, name, own, Map.of());
+    }
+
+    Bootstrap with(Map<String, String> variables) {
+        return new Bootstrap(others, name, own, variables);
+    }
+
     public record Seat(String name, List<Url> peerUrls) {}
 
     /// What must be set for the joining start.
     SortedMap<String, String> settings() {
-        var settings = new TreeMap<String, String>();
+        var settings = new TreeMap<>(more);
         settings.put("ETCD_INITIAL_CLUSTER", initialCluster());
         settings.put("ETCD_INITIAL_CLUSTER_STATE", "existing");
         return settings;

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
@@ -87,7 +88,8 @@ public final class ByHand {
                 set(settings) + ", take out any discovery, and type `up`");
         ask("promote member " + url.host());
         return commands("kubeadm's startup probe kills a learner after 250 s; for a large database raise its"
-                + " failureThreshold first.");
+                + " failureThreshold first."
+                + LogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
     }
 
     public Refusal move(Member old, Address to) {

@@ -54,8 +54,13 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
     }
 
     private Overrides.Made pod(SortedMap<String, String> settings, Predicate<String> dropped) {
-        if (settings.keySet().stream().anyMatch(key -> container.environment().containsKey(key))) {
-            return unfit("has a manifest with bootstrap settings under `env`");
+        var inEnv = settings.keySet().stream()
+                .filter(container.environment()::containsKey)
+                .toList();
+        if (!inEnv.isEmpty()) {
+            return unfit("has a manifest with "
+                    + (inEnv.stream().anyMatch(Bootstrap::hasVariable) ? "bootstrap settings" : inEnv.getFirst())
+                    + " under `env`");
         }
         var command = new ArrayList<>(EnvironmentOverrides.without(container.command(), dropped));
         settings.forEach((variable, value) -> command.add("--" + Bootstrap.key(variable) + "=" + value));

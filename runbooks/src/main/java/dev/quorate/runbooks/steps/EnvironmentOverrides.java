@@ -30,12 +30,15 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
         if (!named) {
             settings.put("ETCD_NAME", bootstrap.name());
         }
-        return fitting(isBootstrap(!named), "bootstrap flags", arguments -> {
-            var unset = unit.environment().keySet().stream()
-                    .filter(variable -> Bootstrap.hasVariable(variable) && !settings.containsKey(variable))
-                    .toList();
-            return made(settings, unset, arguments);
-        });
+        var dropped = isBootstrap(!named)
+                .or(flag -> flag.startsWith("-") && bootstrap.more().containsKey(Bootstrap.variable(flag)));
+        return fitting(
+                dropped, bootstrap.more().isEmpty() ? "bootstrap flags" : "bootstrap or quota flags", arguments -> {
+                    var unset = unit.environment().keySet().stream()
+                            .filter(variable -> Bootstrap.hasVariable(variable) && !settings.containsKey(variable))
+                            .toList();
+                    return made(settings, unset, arguments);
+                });
     }
 
     Overrides.Made forced(SortedMap<String, String> settings) {

@@ -92,7 +92,7 @@ record FileTemplate(Refusals refusals, Address at, HostView.UnitFacts unit, Stri
         var text = new StringBuilder();
         added.forEach((key, value) -> text.append(key)
                 .append(": ")
-                .append(value.equals("true") || value.equals("1") ? value : "\"" + value + "\"")
+                .append(value.matches("true|-?1") ? value : "\"" + value + "\"")
                 .append('\n'));
         return text.toString();
     }

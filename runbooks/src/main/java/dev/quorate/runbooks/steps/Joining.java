@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
@@ -109,15 +110,68 @@ public record Joining(
                         List.of(new Action.Fence(at(), unit()), new Action.SetAside(at(), data(), suffix + "-joined")),
                         new HostCheck.NoData(at(), data()))));
         if (learner()) {
-            steps.add(catchUp());
-            if (isPod()) {
-                // Its restart costs nothing while it has no vote.
-                steps.addAll(PodSteps.restart(place, overrides, peerUrl, answers(), Risk.CHANGING));
+            steps.addAll(overrides.lifted().map(this::defragment).orElseGet(() -> List.of(catchUp())));
+            if (restartsAsLearner()) {
+                steps.addAll(restartWithOwnSettings());
                 steps.add(catchUp());
             }
             steps.add(promote());
         }
         return steps;
+    }
+
+    /// A restart costs nothing while the member has no vote.
+    private boolean restartsAsLearner() {
+        return isPod() || overrides.lifted().isPresent();
+    }
+
+    /// Restarts the learner with the override, which defragments it. The override is written again if a reboot has
+    /// removed it. The undo of all this is that of the first start.
+    private List<Step> defragment(LiftedQuota lifted) {
+        var steps = new ArrayList<Step>();
+        steps.add(look(
+                "Wait until the learner on " + at() + " has replayed the log", new SpaceCheck.Replayed(peerUrl), 3600));
+        steps.add(fence(answers()).forGood());
+        HostSteps.override(place, overrides, new Check.Anything(), Risk.CHANGING)
+                .forEach(step -> steps.add(step.forGood()));
+        steps.add(startAgain("Defragment the learner on " + at() + " and start it"));
+        steps.add(look(
+                "Verify that " + at() + " is below its quota", new SpaceCheck.FitsQuota(peerUrl, lifted.quota()), 30));
+        return steps;
+    }
+
+    private List<Step> restartWithOwnSettings() {
+        if (isPod()) {
+            return PodSteps.restart(place, overrides, peerUrl, answers(), Risk.CHANGING);
+        }
+        var steps = new ArrayList<Step>();
+        steps.add(fence(answers()).forGood());
+        steps.add(HostSteps.removeDropIn(place, overrides, new HostCheck.Fenced(at(), unit()), Risk.CHANGING));
+        overrides.companion().ifPresent(file -> steps.add(HostSteps.removeSettings(place, file, Risk.CHANGING)));
+        steps.add(HostSteps.unmaskUnchanged(place, new HostCheck.DropInGone(at(), overrides.path()), Risk.CHANGING)
+                .forGood());
+        steps.add(startAgain("Start " + unit() + " on " + at() + " with its own quota"));
+        return steps;
+    }
+
+    private Step startAgain(String title) {
+        return new Step(
+                title,
+                Risk.CHANGING,
+                at().value(),
+                new Check.Anything(),
+                new Action.Start(at(), unit(), peerUrl),
+                answers(),
+                new Undo.NotNeeded(),
+                250);
+    }
+
+    /// Returns what the card must say about these joins.
+    public static List<String> remarks(List<Joining> joinings) {
+        return joinings.stream()
+                .flatMap(joining -> joining.overrides.lifted().stream())
+                .map(LiftedQuota::remark)
+                .toList();
     }
 
     private List<Step> override() {
@@ -150,7 +204,9 @@ public record Joining(
             return List.of(HostSteps.verifyNextStart(place, peerUrl, cluster));
         }
         var steps = new ArrayList<Step>();
-        steps.addAll(HostSteps.asBefore(place, overrides, answers(), Risk.CHANGING));
+        if (!learner() || !restartsAsLearner()) {
+            steps.addAll(HostSteps.asBefore(place, overrides, answers(), Risk.CHANGING));
+        }
         if (place.unit().enablement().equals("disabled")) {
             steps.add(HostSteps.enable(place));
         }
@@ -198,15 +254,22 @@ public record Joining(
     }
 
     private Step catchUp() {
-        return new Step(
+        return look(
                 "Wait until the learner on " + at() + " has caught up",
+                new ClusterCheck.CaughtUp(peerUrl, Learners.ENTRIES_BEHIND),
+                3600);
+    }
+
+    private Step look(String title, Check after, int waitSeconds) {
+        return new Step(
+                title,
                 Risk.READ_ONLY,
                 peerUrl.toString(),
                 new Check.Anything(),
                 new Action.Look(),
-                new ClusterCheck.CaughtUp(peerUrl, Learners.ENTRIES_BEHIND),
+                after,
                 new Undo.NotNeeded(),
-                3600);
+                waitSeconds);
     }
 
     private Step promote() {

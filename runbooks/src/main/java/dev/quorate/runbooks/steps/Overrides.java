@@ -20,7 +20,17 @@ import java.util.stream.Collectors;
 ///
 /// - `companion`: a settings file that the drop-in names, used where the drop-in's variables would be overridden
 /// - `computed`: the settings with the drop-in in place
-public record Overrides(String path, String content, Optional<Companion> companion, HostCheck.Computed computed) {
+/// - `lifted`: present if the member runs without its quota while the drop-in is in place
+public record Overrides(
+        String path,
+        String content,
+        Optional<Companion> companion,
+        HostCheck.Computed computed,
+        Optional<LiftedQuota> lifted) {
+    public Overrides(String path, String content, Optional<Companion> companion, HostCheck.Computed computed) {
+        this(path, content, companion, computed, Optional.empty());
+    }
+
     /// A settings file: its path, its owner and its content.
     public record Companion(String path, String owner, String content) {}
 
@@ -39,7 +49,23 @@ public record Overrides(String path, String content, Optional<Companion> compani
     public record Unfit(Refusal no) implements Made {}
 
     /// The settings to join a cluster as a new member.
-    public static Made joining(Refusals refusals, EtcdHost place, Bootstrap bootstrap, String stamp) {
+    public static Made joining(
+            Refusals refusals, EtcdHost place, Bootstrap bootstrap, Optional<LiftedQuota> lifted, String stamp) {
+        if (lifted.isEmpty()) {
+            return joining(refusals, place, bootstrap, stamp);
+        }
+        var refusal = lifted.get().refusal(refusals);
+        if (refusal.isPresent()) {
+            return new Unfit(refusal.get());
+        }
+        var made = joining(refusals, place, bootstrap.with(lifted.get().settings()), stamp);
+        return made instanceof Fit(var fit)
+                ? new Fit(new Overrides(
+                        fit.path, fit.content + lifted.get().dropInLines(), fit.companion, fit.computed, lifted))
+                : made;
+    }
+
+    private static Made joining(Refusals refusals, EtcdHost place, Bootstrap bootstrap, String stamp) {
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {

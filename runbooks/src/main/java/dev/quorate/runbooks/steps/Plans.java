@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
@@ -73,8 +74,13 @@ public final class Plans {
         var seats = others.stream()
                 .map(member -> new Bootstrap.Seat(member.id().hex(), member.peerUrls()))
                 .toList();
-        return Overrides.joining(refusals, place, new Bootstrap(seats, name, List.of(peerUrl)), Stamp.of(now.seen()))
+        var lifted = LiftedQuota.ifNeeded(now.seen(), place, now.version(), LogReplay.to(place.address(), now.seen()));
+        var planned = Overrides.joining(
+                        refusals, place, new Bootstrap(seats, name, List.of(peerUrl)), lifted, Stamp.of(now.seen()))
                 .asPlan(overrides -> plan.apply(new Joining(
                         place, peerUrl, now.health().id(), now.version(), overrides, Stamp.suffix(now.seen()))));
+        return planned instanceof Plan whole
+                ? whole.remarking(lifted.map(LiftedQuota::remark).stream().toList())
+                : planned;
     }
 }

@@ -28,6 +28,20 @@ record ScriptGuards(Refusals refusals, EtcdHost place) {
                 .findFirst();
     }
 
+    /// The script's variable would override ours, and its flag beside our variable would end etcd.
+    Optional<Refusal> againstChanging(Set<String> variables) {
+        return variables.stream()
+                .filter(variable ->
+                        words().anyMatch(word -> word.equals(variable) || word.equals("--" + Bootstrap.key(variable))))
+                .findFirst()
+                .map(variable -> no(
+                        "sets " + Bootstrap.key(variable)
+                                + ". I have to change that while the new member replays the raft log, or it may raise"
+                                + " NOSPACE.",
+                        "that setting",
+                        assignment(variable)));
+    }
+
     private Optional<Refusal> hidden(String word) {
         var unit = place.unit();
         if (word.startsWith("/") && unit.setting("ETCD_NAME").isEmpty()) {

@@ -75,6 +75,10 @@ final class MemoryStage implements Stage {
             machines.assumeWorst();
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
+        // Not drawn from `random`, whose next numbers decide the order of the threads.
+        if (night.seed() % 4 == 3) {
+            cluster.databases().keepInLogs(QUOTA);
+        }
         IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 4 * QUOTA));
         bot = startBot();
         repeat(WRITES, this::write);

@@ -1,0 +1,88 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a new member may have to replay. Until the leader has taken its first raft snapshot, it sends its whole log
+/// instead of its database. That log has every write and no defragmentation, so the new member's file can grow far
+/// beyond those of the others.
+///
+/// - `databaseBytes`: the file of the member that sends; 0 if unknown
+/// - `logBytes`: the size of its log; 0 if unknown, or if it sends no log
+/// - `peakBytes`: an upper bound for the file that the replay makes
+public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
+    public static final LogReplay NONE = new LogReplay(0, 0, 0);
+
+    /// For people who let a member join by hand.
+    private static final String WARNING = "The new member may replay the whole raft log, outgrow its quota and raise"
+            + " NOSPACE. To prevent that, start it with quota-backend-bytes=-1. Once it votes, defragment it, and"
+            + " restart it with its usual quota.";
+
+    /// The largest default of snapshot-count. A running member may not have read a smaller setting yet.
+    private static final long SNAPSHOT_COUNT = 100_000;
+
+    /// etcd allocates a whole segment at once. A smaller log is elsewhere, or its file system compresses it.
+    private static final long SEGMENT_BYTES = 64_000_000;
+
+    /// Allows for half-empty pages and for tombstones.
+    private static final int FILE_BYTES_PER_LOG_BYTE = 3;
+
+    /// Returns the worst case for a member that joins on this host: any other member may lead by then.
+    public static LogReplay to(Address joiner, ClusterState seen) {
+        return seen.answered().stream()
+                .filter(view -> view.status().version().generation() == Generation.V3)
+                .map(view -> view.endpoint().address())
+                .filter(source -> !source.equals(joiner))
+                .map(source -> from(source, seen))
+                .max(Comparator.comparingLong(LogReplay::peakBytes))
+                .orElse(NONE);
+    }
+
+    /// Returns what the member on this host would send. It may be stopped.
+    public static LogReplay from(Address source, ClusterState seen) {
+        var status = seen.answered().stream()
+                .filter(view -> view.endpoint().address().equals(source))
+                .map(EndpointView.Answered::status)
+                .findFirst();
+        var data = seen.facts(source).flatMap(HostView.Facts::data);
+        var stored = data.flatMap(DataDirectory::database);
+        long database = status.map(EndpointView.Status::dbBytes)
+                .or(() -> stored.map(DatabaseEnd::bytes))
+                .orElse(0L);
+        var entries = status.map(EndpointView.Status::appliedIndex)
+                .filter(index -> index > 0)
+                .or(() -> data.flatMap(DataDirectory::end).map(LogEnd::index));
+        if (entries.filter(count -> count - 1 > atLeast(SNAPSHOT_COUNT, "ETCD_SNAPSHOT_COUNT", source, seen))
+                .isPresent()) {
+            return NONE;
+        }
+        var log =
+                seen.facts(source).map(facts -> facts.memberBytes() - database).filter(bytes -> bytes >= SEGMENT_BYTES);
+        var writes = Math.min(
+                entries.orElse(SNAPSHOT_COUNT),
+                status.map(EndpointView.Status::revision).orElse(Long.MAX_VALUE));
+        var request = atLeast(MemberQuota.LARGEST_REQUEST, "ETCD_MAX_REQUEST_BYTES", source, seen);
+        return new LogReplay(database, log.orElse(0L), FILE_BYTES_PER_LOG_BYTE * log.orElse(writes * request));
+    }
+
+    /// Whether the replay can raise NOSPACE where a copy of the database would not.
+    public boolean canOutgrow(long quota) {
+        return databaseBytes < quota && MemberQuota.isNearlyFull(peakBytes, quota);
+    }
+
+    /// Returns the warning for a join by hand, if it applies.
+    public static Optional<String> warningFor(Address joiner, ClusterState seen) {
+        var quota = MemberQuota.on(joiner, seen, Set.of()).bytes();
+        return Optional.of(WARNING).filter(_ -> to(joiner, seen).canOutgrow(quota));
+    }
+
+    private static long atLeast(long usual, String variable, Address host, ClusterState seen) {
+        return seen.unit(host)
+                .flatMap(unit -> unit.setting(variable))
+                .filter(text -> text.matches("\\d{1,18}"))
+                .map(text -> Math.clamp(Long.parseLong(text), usual, 1L << 30))
+                .orElse(usual);
+    }
+}

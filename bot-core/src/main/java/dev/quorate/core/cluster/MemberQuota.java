@@ -1,0 +1,86 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The quota that the next start of etcd on a host will have, and how that is known.
+public record MemberQuota(long bytes, Source source) {
+    public static final String VARIABLE = "ETCD_QUOTA_BACKEND_BYTES";
+
+    /// etcd's default for max-request-bytes.
+    static final long LARGEST_REQUEST = 3 << 19;
+
+    public enum Source {
+        SETTINGS,
+        OWN_METRIC,
+        OTHER_MEMBERS,
+        DEFAULT
+    }
+
+    /// `stopped` are the hosts that will serve no metrics by the time of the start. Planning must not count on more
+    /// than the run will know.
+    public static MemberQuota on(Address host, ClusterState seen, Set<Address> stopped) {
+        var assumed = smallestBesides(host, seen, stopped)
+                .map(bytes -> new MemberQuota(bytes, Source.OTHER_MEMBERS))
+                .orElse(new MemberQuota(UnitFacts.DEFAULT_QUOTA, Source.DEFAULT));
+        return configured(host, seen)
+                .map(bytes -> new MemberQuota(bytes, Source.SETTINGS))
+                .or(() -> reported(host, seen)
+                        .filter(bytes -> !stopped.contains(host) || bytes <= assumed.bytes)
+                        .map(bytes -> new MemberQuota(bytes, Source.OWN_METRIC)))
+                .orElse(assumed);
+    }
+
+    /// Returns the smallest quota that is known of the other members.
+    public static Optional<Long> smallestBesides(Address host, ClusterState seen, Set<Address> stopped) {
+        return Stream.concat(
+                        seen.voterHosts().stream(),
+                        seen.answered().stream().map(view -> view.endpoint().address()))
+                .filter(other -> !other.equals(host) && !stopped.contains(other))
+                .flatMap(other -> configured(other, seen).or(() -> reported(other, seen)).stream())
+                .min(Long::compare);
+    }
+
+    /// Whether some unit does not show its quota, so that the members' metrics are needed.
+    public static boolean isHiddenIn(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(host -> host.unit().filter(unit -> !unit.masked()).isPresent())
+                .anyMatch(host -> configured(host.address(), seen).isEmpty());
+    }
+
+    /// Whether a write can raise NOSPACE on a file of this size: etcd adds the request's size before it compares.
+    public static boolean isNearlyFull(long fileBytes, long quota) {
+        return fileBytes >= quota - Math.min(LARGEST_REQUEST, quota / 10);
+    }
+
+    /// A wrapper script or an image may set a quota that the unit does not show.
+    private static Optional<Long> configured(Address host, ClusterState seen) {
+        var isInScript = seen.facts(host).stream()
+                .flatMap(facts -> facts.symptoms().scriptFlags().stream())
+                .anyMatch(word -> word.equals(VARIABLE) || word.equals("--quota-backend-bytes"));
+        return seen.unit(host)
+                .filter(unit -> !unit.masked())
+                .filter(unit -> unit.configFile().isPresent()
+                        || (!isInScript && (unit.setting(VARIABLE).isPresent() || showsAllSettings(unit))))
+                .flatMap(UnitFacts::readableQuota);
+    }
+
+    private static boolean showsAllSettings(UnitFacts unit) {
+        return EtcdCommand.of(unit).isPresent()
+                && unit.container().stream()
+                        .allMatch(container -> container.unread().isEmpty());
+    }
+
+    private static Optional<Long> reported(Address host, ClusterState seen) {
+        return seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> url.address().equals(host))
+                .flatMap(url -> seen.exam().of(url).flatMap(Vitals::latest).stream())
+                .flatMap(sample -> sample.of(Metric.QUOTA).stream())
+                .filter(bytes -> bytes != 0)
+                .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
+                .findFirst();
+    }
+}
