@@ -197,12 +197,15 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet and
-    /// its manifest.
+    /// its manifest, or a copy of that.
     public boolean startsEtcdOf(HostView.UnitFacts unit) {
         return !unit.running()
                 && (etcd instanceof Lifecycle.HandedToKubelet
                         ? unit.awaitsManifest()
-                        : runsUnit() && (!unit.isPod() || unit.startsAtBoot()));
+                        : runsUnit()
+                                && (!unit.isPod()
+                                        || unit.startsAtBoot()
+                                        || !unit.rivals().isEmpty()));
     }
 
     /// Whether the endpoints have nothing new to report afterwards.

@@ -46,8 +46,7 @@ public final class ManifestCopies {
                     .filter(number -> isFenced(steps.get(number).after(), copy.at()))
                     .findFirst();
             var aside = Container.ASIDE + "/" + copy.rival().name() + "." + Stamp.suffix(seen);
-            fence.ifPresent(number ->
-                    steps.add(number + 1, moving(copy, aside, List.copyOf(steps.subList(number, steps.size())))));
+            fence.ifPresent(number -> steps.add(number + 1, moving(copy, aside, List.copyOf(steps), number)));
             remarks.add(copy.words() + ", which kubelet may start in place of etcd.yaml. "
                     + (fence.isPresent()
                             ? "I move it to " + aside + "."
@@ -77,12 +76,20 @@ public final class ManifestCopies {
                         "Move it out of that folder, which may restart etcd. Then ask again."));
     }
 
-    /// `rest` begins with the fence. The file goes back only where the undo of the later steps stops kubelet again.
-    private static Step moving(Copy copy, String aside, List<Step> rest) {
+    /// The file goes back only where the undo of the later steps stops kubelet again. The gate judges a start by
+    /// etcd.yaml, so a file with other data stays out, and so does one that kubelet would find without etcd.yaml.
+    private static Step moving(Copy copy, String aside, List<Step> steps, int fenceIndex) {
+        var rest = steps.subList(fenceIndex, steps.size());
         var at = copy.at();
         var path = copy.rival().path();
         var fence = rest.getFirst();
-        var goesBack = fence.undo() instanceof Undo.By
+        var isParked = !copy.unit().startsAtBoot()
+                || steps.stream()
+                        .limit(fenceIndex)
+                        .anyMatch(step -> step.action().equals(new Action.Disable(at, Container.KUBELET)));
+        var goesBack = !isParked
+                && copy.rival().sameData()
+                && fence.undo() instanceof Undo.By
                 && rest.stream().anyMatch(step -> step.undo() instanceof Undo.By by && isFenced(by.undone(), at));
         return new Step(
                 "Move " + copy.rival().name() + " out of kubelet's folder on " + at,

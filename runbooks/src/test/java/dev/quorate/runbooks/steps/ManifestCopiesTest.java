@@ -8,13 +8,16 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Drift;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.stage.RunbookCall;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +78,47 @@ final class ManifestCopiesTest {
                 .containsEntry("unit/10.0.1.2", "kubelet.service 016e2cbfb5cba305");
     }
 
+    @Test
+    void a_copy_is_not_put_back_while_the_manifest_is_parked() {
+        var scene = wiped(SAME);
+        var plain = replacing(wiped()).plan();
+        var at = Scene.address(2);
+        var steps = new ArrayList<>(plain.steps());
+        steps.addFirst(new Step(
+                "Park",
+                Risk.DISASTER,
+                at.value(),
+                new Check.Anything(),
+                new Action.Disable(at, Container.KUBELET),
+                new Check.Anything(),
+                new Undo.NotNeeded(),
+                30));
+
+        assertThat(moves((Plan) ManifestCopies.on(scene.state(), plain.with(steps))))
+                .singleElement()
+                .extracting(Step::undo)
+                .isEqualTo(new Undo.NotNeeded());
+    }
+
+    @Test
+    void the_gate_is_asked_before_a_kubelet_starts_that_finds_only_a_copy() {
+        var start = new Action.UnmaskAndStart(Scene.address(2), Container.KUBELET).effects();
+
+        assertThat(start.startsEtcdOf(parked(SAME))).isTrue();
+        assertThat(start.startsEtcdOf(parked())).isFalse();
+    }
+
+    private static HostView.UnitFacts parked(Container.Rival... rivals) {
+        return Scene.of(3)
+                .host(2, host -> {
+                    host.fenced();
+                    pod(host, "disabled", rivals);
+                })
+                .state()
+                .unit(Scene.address(2))
+                .orElseThrow();
+    }
+
     private static List<Step> moves(Plan plan) {
         return plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.MoveManifest)
@@ -94,6 +138,10 @@ final class ManifestCopiesTest {
     }
 
     private static void pod(SceneHost host, Container.Rival... rivals) {
+        pod(host, "enabled", rivals);
+    }
+
+    private static void pod(SceneHost host, String enablement, Container.Rival... rivals) {
         var command = List.of(
                 "etcd",
                 "--name=" + host.hostName,
@@ -117,7 +165,7 @@ final class ManifestCopiesTest {
                 List.of(),
                 command,
                 host.mainPid,
-                "enabled",
+                enablement,
                 Optional.empty(),
                 List.of(),
                 Optional.of(pod.with(List.of(rivals))))));
