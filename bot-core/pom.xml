@@ -61,6 +61,7 @@
                 <include>dev/quorate/core/port/Forwarding*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
                 <include>dev/quorate/core/rehearsal/SimulatedMachines.class</include>
+                <include>dev/quorate/core/rehearsal/SimulatedUnits.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

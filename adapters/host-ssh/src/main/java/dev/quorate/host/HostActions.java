@@ -83,6 +83,10 @@ final class HostActions {
             case Action.UnmaskAndReload(_, var unit) -> notAUnit(unit);
             case Action.Reload(_, var unit) -> notAUnit(unit);
             case Action.Starts start -> notAUnit(start.unit());
+            case Action.StartDependents(_, var units, _) ->
+                units.stream().allMatch(ScriptArguments::isDependent)
+                        ? Optional.empty()
+                        : Optional.of("The name of a unit has characters that I do not allow");
             case Action.Disable(_, var unit) -> notAUnit(unit);
             case Action.Enable(_, var unit) -> notAUnit(unit);
             case Action.CopyData(_, var directory, var suffix) -> notAData(directory, suffix);
@@ -117,6 +121,8 @@ final class HostActions {
             case Action.StopMember(_, var unit, _) -> Command.of(Script.FENCE, unit);
             case Action.UnmaskAndStart(_, var unit) -> Command.of(Script.START, unit, "lift");
             case Action.Starts start -> Command.of(Script.START, start.unit(), "leave");
+            case Action.StartDependents(_, var units, _) ->
+                Command.of(Script.START_DEPENDENTS, units.toArray(String[]::new));
             case Action.Disable(_, var unit) -> Command.of(Script.ENABLE, unit, "disable");
             case Action.Enable(_, var unit) -> Command.of(Script.ENABLE, unit, "enable");
             case Action.CopyData(_, var directory, var suffix) -> Command.of(Script.COPY_DATA, directory, suffix);
@@ -225,6 +231,7 @@ final class HostActions {
                     Action.BackUpData _,
                     Action.SendSnapshot _,
                     Action.RestoreData _,
+                    Action.StartDependents _,
                     Action.Starts _ ->
                 new Outcome.Done(redaction.lines(lines.stream()).toList());
         };

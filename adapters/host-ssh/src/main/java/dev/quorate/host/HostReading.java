@@ -3,6 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView.ConfigFile;
 import dev.quorate.core.cluster.HostView.DataDirectory;
@@ -58,7 +59,12 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                 version(),
                 tools(),
                 data.map(this::symptoms).orElse(Symptoms.NONE),
-                printedVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()));
+                printedVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()),
+                dependents());
+    }
+
+    private DependentUnits dependents() {
+        return report.value("dependents").map(DependentsReading::read).orElse(DependentUnits.NONE);
     }
 
     /// Completes a brief look with the facts of the last whole look in the same boot.
@@ -77,7 +83,8 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                         whole.etcdVersion(),
                         whole.tools(),
                         whole.symptoms(),
-                        whole.toolVersions()))
+                        whole.toolVersions(),
+                        dependents()))
                 : Optional.empty();
     }
 

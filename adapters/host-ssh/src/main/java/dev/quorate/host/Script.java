@@ -10,10 +10,11 @@ import java.util.stream.Stream;
 /// All scripts that we run on a host, each in a file next to this class. Their text is constant; anything that varies
 /// between calls is passed as arguments or on stdin.
 enum Script {
-    LOOK("look", "containers"),
+    LOOK("look", "containers", "dependents"),
     EXAMINE("examine"),
     FENCE("fence", "containers"),
     START("start", "unmask"),
+    START_DEPENDENTS("start-dependents"),
     RELOAD("reload", "unmask"),
     WRITE_DROP_IN("write-drop-in"),
     REMOVE_DROP_IN("remove-drop-in", "containers"),
@@ -71,6 +72,7 @@ enum Script {
         return switch (this) {
             case FENCE,
                     START,
+                    START_DEPENDENTS,
                     RELOAD,
                     WRITE_DROP_IN,
                     REMOVE_DROP_IN,

@@ -24,6 +24,11 @@ final class ScriptArguments {
                 && consistsOf(text, ":_.@-");
     }
 
+    /// Accepts a unit of any type. systemd writes unusual characters of a name as `\x2d`.
+    static boolean isDependent(String text) {
+        return text.matches("\\w[\\w:.@\\\\-]{0,250}\\.[a-z]{4,9}");
+    }
+
     /// Accepts an absolute path of plain names that is not `/` and contains no `..`.
     static boolean isPath(String text) {
         return text.startsWith("/")

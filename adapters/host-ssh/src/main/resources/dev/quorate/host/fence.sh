@@ -8,6 +8,8 @@ unit=$1
 place=/run/systemd/system.control
 no() { echo "$1" >&2; exit 3; }
 load_state() { systemctl show --property=LoadState --value -- "$unit"; }
+# In this mode, units with Requires= or PartOf= on it keep running. Those with BindsTo= stop all the same.
+stop() { systemctl stop --quiet --job-mode=ignore-requirements -- "$unit"; }
 echo begun
 
 [ "$(load_state)" != not-found ] || no "systemd knows no $unit on this host"
@@ -17,7 +19,7 @@ before=/etc/systemd/system.control/$unit
 # A masked unit has no ExecStop=, and a container outlives its client. So such a unit is stopped before the mask, too.
 unchanged=3
 case $(systemctl show --property=ExecStart --value -- "$unit") in
-  *docker\ *run\ * | *podman\ *run\ *) unchanged=4; systemctl stop --quiet -- "$unit" || exit 4 ;;
+  *docker\ *run\ * | *podman\ *run\ *) unchanged=4; stop || exit 4 ;;
 esac
 made=
 [ -e "$place/$unit" ] || { mkdir -p -- "$place" && : >"$place/$unit" && made=yes; } || exit "$unchanged"
@@ -26,7 +28,7 @@ if [ "$made$(load_state)" != masked ] && ! systemctl daemon-reload; then
   [ -z "$made" ] || rm -f -- "$place/$unit" || exit 4
   exit "$unchanged"
 fi
-systemctl stop --quiet -- "$unit" || { echo "$unit is masked, but stopping it failed" >&2; exit 4; }
+stop || { echo "$unit is masked, but stopping it failed" >&2; exit 4; }
 # A pod outlives its kubelet.
 tenths=0
 while [ "$unit" = kubelet.service ] && pids=$(pod_processes) && [ -n "$pids" ]; do

@@ -261,6 +261,10 @@ if [ -n "$unit" ]; then
   case $properties in *"$newline"*) properties=${properties##*"$newline"} ;; esac
   say properties "$properties"
   case $properties in *\\[23\']*) properties=$(with_letters "$properties") ;; esac
+  case $properties in
+    *'"RequiredBy" as '[1-9]* | *'"RequisiteOf" as '[1-9]* | *'"BoundBy" as '[1-9]* | *'"ConsistsOf" as '[1-9]* | \
+      *'"PropagatesStopTo" as '[1-9]*) say dependents "$(dependents "$unit")" ;;
+  esac
   drop_ins
   starts=$program
   # A brief look knows the directory, and the program is not looked at; only files with settings may be new.

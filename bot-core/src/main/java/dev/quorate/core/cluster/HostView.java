@@ -61,10 +61,41 @@ public sealed interface HostView {
             Optional<Version> etcdVersion,
             List<String> tools,
             Symptoms symptoms,
-            Map<String, Version> toolVersions) {
+            Map<String, Version> toolVersions,
+            DependentUnits dependents) {
         public Facts {
             tools = List.copyOf(tools);
             toolVersions = Map.copyOf(toolVersions);
+        }
+
+        /// Creates the facts of a host on which no unit depends on etcd.
+        public Facts(
+                String machineId,
+                String bootId,
+                String hostName,
+                Duration skew,
+                Owner owner,
+                Optional<DataDirectory> data,
+                long freeBytes,
+                long memberBytes,
+                Optional<Version> etcdVersion,
+                List<String> tools,
+                Symptoms symptoms,
+                Map<String, Version> toolVersions) {
+            this(
+                    machineId,
+                    bootId,
+                    hostName,
+                    skew,
+                    owner,
+                    data,
+                    freeBytes,
+                    memberBytes,
+                    etcdVersion,
+                    tools,
+                    symptoms,
+                    toolVersions,
+                    DependentUnits.NONE);
         }
 
         /// Returns the version of the restore tool, which may differ from etcd's; empty if the tool reports none.
@@ -132,7 +163,8 @@ public sealed interface HostView {
                     etcdVersion,
                     tools.stream().filter(tool -> !failingTools.contains(tool)).toList(),
                     symptoms,
-                    toolVersions);
+                    toolVersions,
+                    dependents);
         }
 
         public Facts with(Symptoms other) {
@@ -148,7 +180,8 @@ public sealed interface HostView {
                     etcdVersion,
                     tools,
                     other,
-                    toolVersions);
+                    toolVersions,
+                    dependents);
         }
 
         public Facts with(DataDirectory other) {
@@ -164,7 +197,8 @@ public sealed interface HostView {
                     etcdVersion,
                     tools,
                     symptoms,
-                    toolVersions);
+                    toolVersions,
+                    dependents);
         }
     }
 

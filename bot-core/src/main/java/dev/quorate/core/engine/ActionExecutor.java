@@ -10,6 +10,7 @@ import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Mask;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.HostPort.Acted;
 import dev.quorate.core.port.Outcome;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
 /// and lets no action that can start etcd through without the gate.
@@ -33,6 +33,11 @@ final class ActionExecutor {
         /// step has just taken, unless something was changed since.
         Optional<StartVerdict> objection(Mark mark, Action action, Optional<ClusterState> current)
                 throws InterruptedException;
+
+        /// Whether etcd has to be masked while this start is refused, so that no other unit starts it.
+        default boolean needsMask(Action.Starts start) {
+            return false;
+        }
     }
 
     ActionExecutor(Watched cluster, Gate gate) {
@@ -70,6 +75,7 @@ final class ActionExecutor {
                     ? gate.objection(mark, action, current)
                     : Optional.<StartVerdict>empty();
             if (objection.isPresent()) {
+                action.as(Action.Starts.class).filter(gate::needsMask).ifPresent(start -> mask(start, focus, deadline));
                 return new Barred(action, objection.get());
             }
             var acted = on(action, seen, focus, deadline, saving);
@@ -83,19 +89,38 @@ final class ActionExecutor {
         return new Sent(new Acted(new Outcome.Done(notes), view));
     }
 
+    /// Looks first, since a fence would stop an etcd that somebody has started meanwhile.
+    private void mask(Action.Starts start, List<HostFocus> focus, Duration deadline) {
+        var known = focus.stream()
+                .filter(host -> host.address().equals(start.host()))
+                .findFirst();
+        if (cluster.hosts()
+                .look(start.host(), known, deadline)
+                .unit()
+                .filter(HostView.UnitFacts::stopped)
+                .isPresent()) {
+            var _ = cluster.hosts().act(new Action.Fence(start.host(), start.unit()), deadline);
+        }
+    }
+
     /// A masked unit shows neither its settings nor its version, and the gate needs both. Lifting a mask starts
     /// nothing.
-    private static List<Action> unmaskingFirst(List<Action> actions, ClusterState seen) {
-        return actions.stream()
-                .flatMap(action -> Stream.concat(
-                        action.as(Action.UnmaskAndStart.class).stream()
-                                .filter(start -> actions.size() > 1
-                                        || seen.unit(start.host())
-                                                .filter(unit -> !unit.masked() && !unit.needsReload())
-                                                .isEmpty())
-                                .map(start -> new Action.UnmaskAndReload(start.host(), start.unit())),
-                        Stream.of(action)))
-                .toList();
+    private List<Action> unmaskingFirst(List<Action> actions, ClusterState seen) {
+        var all = new ArrayList<Action>();
+        for (var action : actions) {
+            action.as(Action.UnmaskAndStart.class)
+                    .filter(start -> actions.size() > 1
+                            || seen.unit(start.host())
+                                    .filter(unit -> !unit.masked() && !unit.needsReload())
+                                    .isEmpty())
+                    .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
+            action.as(Action.Starts.class)
+                    .filter(start -> gate.needsMask(start)
+                            && seen.unit(start.host()).filter(Mask::isOurs).isPresent())
+                    .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
+            all.add(action);
+        }
+        return all;
     }
 
     private Acted on(

@@ -67,6 +67,12 @@ final class GatedStarts implements ActionExecutor.Gate {
         return objection;
     }
 
+    /// The undo of a restore has to see whether the unit is enabled, which a mask hides.
+    @Override
+    public boolean needsMask(Action.Starts start) {
+        return plan.hasDependentsOn(start.host()) && !plan.makesItAnew();
+    }
+
     private Optional<StartVerdict> ask(Mark mark, Action action, StartRequest start) throws InterruptedException {
         var seen = looks.atAll();
         if (seen.unit(start.host())

@@ -190,10 +190,16 @@ final class Runner {
     private boolean giveUp(Progress progress) throws InterruptedException {
         var seen = withData();
         var stopped = steps.leftStopped(progress, seen);
+        var dependents = steps.restoreDependents(
+                progress,
+                () -> progress.phase() != Progress.Phase.GIVEN_UP
+                        && approverCheck
+                                .objection(progress, cluster.inventory().rooms())
+                                .isEmpty());
         return close(
                 isVoid(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.lines(
-                        HaltedRunText.afterAbort(progress, stopped.keySet()) + whyTakenBack(),
+                        HaltedRunText.afterAbort(progress, stopped.keySet()) + whyTakenBack() + dependents,
                         SetAsideText.of(permit.plan(), ledger.journal().entries(run))
                                 + HaltedRunText.leftAfterAbort(progress)
                                 + HaltedRunText.ofData(seen, stopped)

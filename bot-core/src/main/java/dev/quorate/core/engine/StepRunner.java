@@ -432,6 +432,10 @@ final class StepRunner implements AutoCloseable {
         return gate.leftStopped(progress, seen);
     }
 
+    String restoreDependents(Progress progress, BooleanSupplier mayAct) throws InterruptedException {
+        return new DependentsAfterAbort(progress, mayAct, ledger, looks, executor, clock).restore();
+    }
+
     /// Asks a person what to do about the step that has failed.
     boolean ask(Progress progress) throws InterruptedException {
         return halts.failed(progress, looks.atAll(), hopeless);

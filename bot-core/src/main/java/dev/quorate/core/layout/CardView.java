@@ -192,7 +192,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
 
     /// Whether a fact shows this remark in full. One that was cut there is repeated below.
     private static boolean isAmong(List<Row> facts, String remark) {
-        return Stream.of(Plan.DENIED, Plan.MILDER, Plan.CAUSE, Plan.PROVEN, CardFacts.READY)
+        return Stream.of(Plan.DENIED, Plan.MILDER, Plan.CAUSE, Plan.PROVEN, Plan.DEPENDENTS, CardFacts.READY)
                 .filter(remark::startsWith)
                 .map(prefix -> Line.prose(remark.substring(prefix.length())).plain())
                 .anyMatch(text ->

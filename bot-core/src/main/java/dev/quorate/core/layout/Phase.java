@@ -94,6 +94,9 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                             at,
                             new Aim(Purpose.RESTART, Optional.of(check.host().value())));
                 } while (!(steps.get(at++).after() instanceof RestartCheck.Steady));
+                if (at < steps.size() && steps.get(at).after() instanceof RestartCheck.DependentsRun) {
+                    aims.set(at, aims.get(stop));
+                }
             }
         }
     }

@@ -78,7 +78,7 @@ record Stakes(Plan plan) {
 
     /// Returns everything else that an approver risks, the worst first.
     String risk() {
-        return Stream.of(data(), Optional.of(undoing()), outage(), pauses(), window())
+        return Stream.of(data(), Optional.of(undoing()), outage(), pauses(), window(), dependents())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
     }
@@ -172,6 +172,13 @@ record Stakes(Plan plan) {
                                 .findFirst()
                                 .map(back -> " to " + back.step() + ".")
                                 .orElse(" on."));
+    }
+
+    private Optional<String> dependents() {
+        return plan.remarks().stream()
+                .filter(remark -> remark.startsWith(Plan.DEPENDENTS))
+                .map(remark -> remark.substring(Plan.DEPENDENTS.length()))
+                .findFirst();
     }
 
     private Optional<String> pauses() {

@@ -84,6 +84,8 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case Action.Enable on -> at(on, "Enable at boot", Part.PREPARE);
             case Action.Start on -> at(on, "Start", Part.START);
             case Action.UnmaskAndStart on -> at(on, "Start", Part.START);
+            case Action.StartDependents on ->
+                at(on, on.units().isEmpty() ? "Leave dependent units stopped" : "Start dependent units", Part.TIDY);
             case Action.CommitLog on -> at(on, "Commit its whole log", Part.ALONE);
             case Action.StartAlone on -> at(on, "Start as the only member", Part.ALONE);
             case Action.SendSnapshot on -> at(on, "Upload the snapshot", Part.RESTORE);

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -83,8 +84,14 @@ public final class HaltedRunText {
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
     public static String ofFirstAbort(Progress progress) {
-        if (progress.request().plan().isLastComparison(progress.mark().step())) {
-            return " `abort` ends the run and leaves everything as it is.";
+        if (progress.request().plan().isPastRepair(progress.mark().step())) {
+            return progress.request()
+                            .plan()
+                            .actions(Action.StartDependents.class)
+                            .findAny()
+                            .isPresent()
+                    ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."
+                    : " `abort` ends the run and leaves everything as it is.";
         }
         for (var number = progress.mark().isBack() ? 0 : progress.backFrom(); number > 0; number--) {
             switch (progress.request().plan().step(number).undo()) {
@@ -140,6 +147,9 @@ public final class HaltedRunText {
         if (progress.request().plan().isLastComparison(progress.mark().step())) {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
+        }
+        if (progress.request().plan().isPastRepair(progress.mark().step())) {
+            return "All changes to the cluster are done and stay.";
         }
         if (PausesText.appliesTo(progress.request().plan()) && progress.touched()) {
             return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"

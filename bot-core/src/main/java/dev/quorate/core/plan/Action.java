@@ -399,6 +399,21 @@ public sealed interface Action {
         }
     }
 
+    /// Start units that depend on etcd's unit, without what they require. So it never starts etcd.
+    ///
+    /// - `onlyAfterAbort`: units that cannot run without the etcd that the plan takes away
+    record StartDependents(Address host, List<String> units, List<String> onlyAfterAbort) implements OnHost {
+        public StartDependents {
+            units = List.copyOf(units);
+            onlyAfterAbort = List.copyOf(onlyAfterAbort);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
+
     /// Copy a snapshot from the bot's state directory into the host's data directory under `name`. The file arrives
     /// complete and with this checksum, or not at all.
     record SendSnapshot(Address host, String fileName, String sha256, String dataDirectory, String name)

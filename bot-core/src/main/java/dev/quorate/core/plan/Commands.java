@@ -11,6 +11,9 @@ import java.util.List;
 /// `--json`, and to compare Quorate with manual work. Quorate never runs these lines: it calls etcd's API and sends
 /// fixed scripts. `NEW_ID` stands for the id that the added member gets.
 public final class Commands {
+    /// Keeps a start or a stop from reaching other units. A stop shows it only where there are some.
+    private static final String ALONE = "--job-mode=ignore-requirements ";
+
     private Commands() {}
 
     /// Returns the commands of a whole step: the action, then the check that proves it, with its wait. `via` is a
@@ -31,7 +34,10 @@ public final class Commands {
                             && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
                     .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
-            commands.add(command);
+            commands.add(
+                    step.effects().host().filter(plan::hasDependentsOn).isPresent()
+                            ? command.replace("sudo systemctl stop ", "sudo systemctl stop " + ALONE)
+                            : command);
         }
         return commands;
     }
@@ -63,6 +69,10 @@ public final class Commands {
             case SpaceCheck.TakesWrites _ -> List.of(etcdctl.says("lease grant 60"));
             case RestartCheck.ComesBack _, RestartCheck.Steady _ -> List.of(etcdctl.status());
             case RestartCheck.Resumed(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState"));
+            case RestartCheck.DependentsRun run ->
+                run.units().stream()
+                        .map(unit -> show(run.host(), forTwoShells(unit), "ActiveState"))
+                        .toList();
             case CureCheck.OwnedBy _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->
@@ -174,6 +184,10 @@ public final class Commands {
                 List.of(
                         sudo(at, "chown -h " + owner + ": " + directory),
                         sudo(at, "chown -hR " + owner + ": " + directory + "/member"));
+            case Action.StartDependents(_, var units, _) ->
+                units.stream()
+                        .map(unit -> sudo(at, "systemctl start --no-block " + ALONE + forTwoShells(unit)))
+                        .toList();
             case Action.Reload _ -> List.of(sudo(at, "systemctl daemon-reload"));
             case Action.Starts start -> List.of(sudo(at, "systemctl start --no-block " + start.unit()));
             case Action.WriteSettings(_, var path, var owner, var content) ->

@@ -63,6 +63,9 @@ public record Plan(
     /// A remark that begins like this is about deleted keys that a compaction destroys, and is shown as the loss.
     public static final String DELETED_KEYS = "WARNING: This plan destroys deleted keys. ";
 
+    /// A remark that begins like this is about the units that depend on etcd, and is shown under Risk.
+    public static final String DEPENDENTS = "Dependent units: ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);
@@ -207,9 +210,27 @@ public record Plan(
                 && stop.host().equals(between.as(Action.UnmaskAndReload.class).map(Action.UnmaskAndReload::host));
     }
 
-    /// Whether this is the last step and compares the members' data. All changes come before such a step.
+    /// Whether this step compares the members' data after all changes to the cluster.
     public boolean isLastComparison(int number) {
-        return number == steps.size() && step(number).after() instanceof DataCheck.SameData;
+        return number == repairSteps() && step(number).after() instanceof DataCheck.SameData;
+    }
+
+    /// Whether all changes to the cluster come before this step, so that an abort here undoes nothing.
+    public boolean isPastRepair(int number) {
+        return isLastComparison(number) || (number > repairSteps() && number <= steps.size());
+    }
+
+    /// Counts the steps without those at the end that start dependent units.
+    private long repairSteps() {
+        return steps.reversed().stream()
+                .dropWhile(
+                        step -> step.action().as(Action.StartDependents.class).isPresent())
+                .count();
+    }
+
+    public boolean hasDependentsOn(Address host) {
+        return actions(Action.StartDependents.class)
+                .anyMatch(start -> start.host().equals(host));
     }
 
     /// Begins the remark of a plan that takes out a member with writes of its own. A card shows them as lost.

@@ -3,14 +3,17 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A check of the plans that restart a running member. `version` is the etcd that the plan found installed on the
 /// host, and empty if the host does not tell. `healthy` is how many voters were healthy then.
@@ -96,6 +99,47 @@ public sealed interface RestartCheck extends Check {
                     found -> found.masked() || found.activeState().equals("inactive")
                             ? Verdict.not(unit + " is " + (found.masked() ? "masked" : "stopped"))
                             : Verdict.holds(unit + " is " + found.activeState()));
+        }
+    }
+
+    /// The units that depend on etcd are as the plan found them. Those in `starting` were in a crash loop or waited
+    /// for etcd, so it is enough that systemd tries them again.
+    record DependentsRun(Address host, List<String> running, List<String> starting) implements RestartCheck {
+        public DependentsRun {
+            running = List.copyOf(running);
+            starting = List.copyOf(starting);
+        }
+
+        @Override
+        public String words() {
+            return units().isEmpty()
+                    ? "no other unit has to run on " + host
+                    : "systemd runs " + String.join(", ", units()) + " on " + host;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atUnit(
+                    seen,
+                    host,
+                    _ -> missing(seen).isEmpty()
+                            ? Verdict.holds(words())
+                            : Verdict.not("systemd does not run " + String.join(", ", missing(seen)) + " on " + host));
+        }
+
+        List<String> units() {
+            return Stream.concat(running.stream(), starting.stream()).toList();
+        }
+
+        public List<String> missing(ClusterState seen) {
+            return units().stream()
+                    .filter(name -> DependentUnits.on(host, seen)
+                            .named(name)
+                            .filter(unit -> starting.contains(name)
+                                    ? unit.isUp()
+                                    : unit.state() == DependentUnits.State.RUNNING)
+                            .isEmpty())
+                    .toList();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -79,6 +80,9 @@ final class SimulatedHost {
     String lastWords = "";
 
     final TreeMap<String, String> files = new TreeMap<>();
+    /// The units that depend on etcd's, by name.
+    final TreeMap<String, SimulatedDependent> dependents = new TreeMap<>();
+
     /// Our settings files.
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
     /// The other entries in the data directory.
@@ -184,6 +188,7 @@ final class SimulatedHost {
     }
 
     void halt() {
+        dependents.values().forEach(SimulatedDependent::etcdStops);
         process = Optional.empty();
         running = false;
     }
@@ -217,6 +222,7 @@ final class SimulatedHost {
         reload();
         halt();
         wanted = enabled;
+        dependents.values().forEach(unit -> unit.restart(this));
     }
 
     String bootId() {
@@ -308,7 +314,12 @@ final class SimulatedHost {
                                 0,
                                 new TreeSet<>(),
                                 List.of()),
-                Map.of());
+                Map.of(),
+                new DependentUnits(
+                        dependents.entrySet().stream()
+                                .map(unit -> unit.getValue().facts(unit.getKey()))
+                                .toList(),
+                        true));
     }
 
     private HostView.UnitFacts unit() {

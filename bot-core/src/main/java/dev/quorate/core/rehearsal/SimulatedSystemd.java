@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.DependentUnits;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
 import java.time.Instant;
@@ -34,6 +35,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
                 yield done();
             }
             case Action.Starts _ -> start(host);
+            case Action.StartDependents(_, var units, _) -> startDependents(host, units);
             case Action.WriteSettings(_, var path, _, var content) -> {
                 host.settingsFiles.put(path, content);
                 yield done();
@@ -117,6 +119,19 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
         }
         host.wanted = true;
         return done();
+    }
+
+    private static Outcome startDependents(SimulatedHost host, List<String> names) {
+        var outcome = done();
+        for (var unit : host.dependents.entrySet()) {
+            if (names.contains(unit.getKey())) {
+                unit.getValue().startAlone(host);
+                if (unit.getValue().state == DependentUnits.State.FAILED) {
+                    outcome = refused(host, unit.getKey() + " failed to start");
+                }
+            }
+        }
+        return outcome;
     }
 
     private static Outcome unmask(SimulatedHost host) {

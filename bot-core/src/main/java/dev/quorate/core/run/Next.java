@@ -57,6 +57,6 @@ public sealed interface Next {
 
     private static boolean isEndOfWayBack(Progress progress) {
         var step = progress.mark().step();
-        return step < 1 || progress.request().plan().isLastComparison(step) || progress.stays(step);
+        return step < 1 || progress.request().plan().isPastRepair(step) || progress.stays(step);
     }
 }

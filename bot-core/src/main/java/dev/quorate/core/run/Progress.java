@@ -169,7 +169,7 @@ public record Progress(
     /// Whether all changes are done and proven, and only the data comparison is left. Removing the member that joined
     /// would not repair another member's data.
     private boolean isBeyondTakingBack() {
-        return request.plan().isLastComparison(mark.step());
+        return request.plan().isPastRepair(mark.step());
     }
 
     private boolean isHalfDone() {

@@ -282,6 +282,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
             case Action.RemoveDropIn _,
                     Action.RemoveSettings _,
                     Action.MoveManifest _,
+                    Action.StartDependents _,
                     Action.Mount _,
                     Action.ChangeOwner _,
                     Action.Reload _,

@@ -607,6 +607,12 @@ class CheckTest {
                         "never",
                         "revision 90"),
                 row("no rival", new HostCheck.RivalManifest(HOST, "/a", false), host(host -> {}), "holds", "not there"),
+                row(
+                        "dependent unit gone",
+                        new RestartCheck.DependentsRun(HOST, List.of("patroni.service"), List.of()),
+                        Scene.of(3),
+                        "not",
+                        "patroni.service"),
                 row("rival lost", new HostCheck.RivalManifest(HOST, "/a", true), host(host -> {}), "not", "not there"),
                 row("runs", new HostCheck.Runs(HOST, UNIT), host(host -> {}), "holds", "runs as process 1001"),
                 row("does not run", new HostCheck.Runs(HOST, UNIT), host(SceneHost::fenced), "not", "inactive"),

@@ -69,6 +69,8 @@ final class ChangeLogCodec {
                 List.of(kind, host, start.unit(), start.peerUrl().toString());
             case Action.WriteSettings(_, var path, var owner, var content) ->
                 List.of(kind, host, path, owner, content);
+            case Action.StartDependents(_, var units, var later) ->
+                List.of(kind, host, String.join(",", units), String.join(",", later));
             case Action.MoveManifest(_, var from, var to) -> List.of(kind, host, from, to);
             case Action.Mount(_, var directory, var byUnit) ->
                 List.of(kind, host, directory, Boolean.toString(byUnit));
@@ -113,6 +115,7 @@ final class ChangeLogCodec {
             case "Start" -> new Action.Start(host, unit, url(words.get(3)));
             case "StartAlone" -> new Action.StartAlone(host, unit, url(words.get(3)));
             case "WriteSettings" -> new Action.WriteSettings(host, words.get(2), words.get(3), words.get(4));
+            case "StartDependents" -> new Action.StartDependents(host, units(words.get(2)), units(words.get(3)));
             case "MoveManifest" -> new Action.MoveManifest(host, words.get(2), words.get(3));
             case "Mount" -> new Action.Mount(host, words.get(2), Boolean.parseBoolean(words.get(3)));
             case "ChangeOwner" -> new Action.ChangeOwner(host, words.get(2), words.get(3));
@@ -138,6 +141,10 @@ final class ChangeLogCodec {
                         Long.parseLong(words.get(10)));
             default -> throw new IllegalArgumentException("no act on a host: " + words);
         };
+    }
+
+    private static List<String> units(String word) {
+        return word.isEmpty() ? List.of() : List.of(word.split(",", -1));
     }
 
     static Url url(String text) {

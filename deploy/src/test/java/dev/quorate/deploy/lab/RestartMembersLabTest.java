@@ -144,6 +144,69 @@ final class RestartMembersLabTest {
         }
     }
 
+    @Test
+    void units_that_depend_on_etcd_run_after_a_restart_and_after_an_abort() throws InterruptedException, IOException {
+        var etcd = booted();
+        for (var host = 1; host <= 3; host++) {
+            install(host, "patroni", "Requires=etcd.service");
+            install(host, "flannel", "BindsTo=etcd.service");
+            install(host, "over\\x2dflannel", "Requires=flannel.service");
+            install(host, "paused", "Requires=etcd.service");
+            Lab.on(host, "sudo systemctl stop paused");
+        }
+        var invocation = "systemctl show --value -p InvocationID patroni";
+        var before = Lab.on(1, invocation).text();
+
+        try (var bot = LabBot.ofTheLab()) {
+            var ended = bot.says("bob", "approve " + asked(bot));
+            assertThat(ended.code()).as("%s", ended).isZero();
+            assertThat(List.of(states(1), states(2), states(3))).containsOnly("active active active inactive");
+            assertThat(Lab.on(1, invocation).text()).isEqualTo(before);
+
+            int first = followers(etcd).getFirst();
+            // etcd's stop waits for that of a unit that is ordered after it.
+            install(first, "slow", "Description=slow");
+            Lab.on(
+                    first,
+                    "printf '[Service]\\nExecStop=/bin/sh -c \"until [ -e /run/go ]; do sleep 0.1; done\"\\n'"
+                            + " | sudo tee -a /etc/systemd/system/slow.service && sudo systemctl daemon-reload"
+                            + " && sudo systemctl stop --no-block slow");
+            var plan = asked(bot);
+            try (var run = bot.saying("bob", "approve " + plan)) {
+                Await.until(
+                        "the mask",
+                        () -> Lab.on(first, "systemctl show --value -p LoadState etcd")
+                                .text()
+                                .contains("masked"));
+                bot.says("alice", "stop " + plan, "--no-wait");
+                Lab.on(first, "sudo touch /run/go");
+                assertThat(run.end(HALT).text()).contains("stopped");
+            }
+            Lab.on(first, "sudo systemctl kill patroni");
+            Await.until(
+                    "a restart that the mask prevents",
+                    () -> states(first).equals("failed inactive inactive inactive"));
+
+            assertThat(bot.says("alice", "abort " + plan).text()).contains("Running on 10.0.1." + first);
+            assertThat(states(first)).isEqualTo("active active active inactive");
+        }
+    }
+
+    private static void install(int host, String name, String dependency) throws InterruptedException {
+        Lab.on(
+                host,
+                "printf '[Unit]\\n" + dependency
+                        + "\\nAfter=etcd.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n"
+                        + "Restart=always\\n[Install]\\nWantedBy=multi-user.target\\n' | sudo tee '/etc/systemd/system/"
+                        + name + ".service' && sudo systemctl enable --now '" + name + "'");
+    }
+
+    private static String states(int host) throws InterruptedException {
+        return Lab.on(host, "systemctl is-active patroni flannel 'over\\x2dflannel' paused | xargs")
+                .text()
+                .strip();
+    }
+
     private static Gateway booted() throws InterruptedException {
         var choices = new ArrayList<>(KIND.choices());
         choices.add("--static");

@@ -56,14 +56,15 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
         return steps;
     }
 
-    /// A mask that stayed would be in the way of a later `add member`. It stays only on a unit that cannot be
-    /// disabled, because another unit may pull that in.
+    /// A mask that stayed would be in the way of a later `add member`. It stays only where another unit may pull
+    /// etcd in: one requires it, or it cannot be disabled.
     public static Optional<Step> release(EtcdHost host) {
         if (host.unit().isPod()) {
             return Optional.of(PodSteps.startKubeletAlone(host));
         }
         var empty = new HostCheck.NoData(host.address(), host.data());
         return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
+                        && host.host().facts().dependents().startingEtcd().isEmpty()
                 ? Optional.of(
                         HostSteps.unmaskUnchanged(host, empty, Risk.CHANGING).forGood())
                 : Optional.empty();

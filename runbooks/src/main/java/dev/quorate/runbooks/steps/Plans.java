@@ -32,10 +32,11 @@ public final class Plans {
         };
     }
 
-    /// Completes what a runbook has planned: rival manifests are moved away, and the gate is asked about each start.
+    /// Completes what a runbook has planned: rival manifests are moved away, dependent units are started again, and
+    /// the gate is asked about each start.
     public static Planned reviewed(ClusterState seen, Planned planned) {
         var whole = ManifestCopies.on(seen, planned);
-        return whole instanceof Plan plan ? new StartReview(seen, plan).planned() : whole;
+        return whole instanceof Plan plan ? new StartReview(seen, DependentSteps.on(seen, plan)).planned() : whole;
     }
 
     /// Refuses if no voter is healthy, if etcd 2 and 3 are mixed, or if no backup of etcd 2 can be made.
