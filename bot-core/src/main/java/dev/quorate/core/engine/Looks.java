@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// visit is stale. A look's age comes from the monotonic clock, not from its timestamp.
 ///
 /// The hosts that a recovery does without are polled in the background. Only `everywhere` waits for them.
+/// Once one has answered, the next step begins with a visit to all hosts.
 final class Looks implements AutoCloseable {
     /// How old a look may be to act on it.
     private static final Duration FRESH = Duration.ofMillis(500);
@@ -87,7 +88,9 @@ final class Looks implements AutoCloseable {
     /// is fresh and covers this step's host. Since then the bot has written only journal lines, or files that
     /// the host's own look has seen.
     ClusterState before(Mark mark) throws InterruptedException {
-        if (latest.isEmpty() || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
+        if (latest.isEmpty()
+                || absent.hasAnyReturned()
+                || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
             return everywhere();
         }
         if (!mark.isBack() && mustSeeAll(plan.step(mark.step()), latest.get())) {

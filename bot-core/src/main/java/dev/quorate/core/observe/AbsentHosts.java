@@ -69,6 +69,11 @@ public final class AbsentHosts implements ClusterReader {
         return !hostPolls.isEmpty() || !endpointPolls.isEmpty();
     }
 
+    /// Whether a host has answered since the polling began.
+    public boolean hasAnyReturned() {
+        return hostPolls.values().stream().anyMatch(poll -> poll.silence.isEmpty());
+    }
+
     /// From now on, each look waits for all hosts and endpoints.
     public void stopPolling() {
         hostPolls.values().forEach(Poll::stop);

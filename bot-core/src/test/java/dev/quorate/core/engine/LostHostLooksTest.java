@@ -59,12 +59,12 @@ final class LostHostLooksTest {
     }
 
     @Test
-    void a_lost_host_that_answers_a_poll_is_in_the_next_look() throws Exception {
+    void a_lost_host_that_answers_a_poll_is_seen_before_a_step_on_another_host() throws Exception {
         try (var looks = afterFirstLook(Risk.DISASTER)) {
             cluster.powerOn(3);
             ports.answers.countDown();
 
-            Await.until("the host is seen", () -> isBack(looks.atAll()));
+            Await.until("the host is seen", () -> isBack(looks.before(STOP)));
         }
     }
 
