@@ -79,7 +79,7 @@ final class MemoryStage implements Stage {
         if (night.seed() % 4 == 3) {
             cluster.databases().keepInLogs(QUOTA);
         }
-        IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 4 * QUOTA));
+        IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 16 * QUOTA));
         bot = startBot();
         repeat(WRITES, this::write);
         repeat(COMPACTIONS, machines::compact);
