@@ -122,7 +122,7 @@ final class HostActions {
             case Action.UnmaskAndStart(_, var unit) -> Command.of(Script.START, unit, "lift");
             case Action.Starts start -> Command.of(Script.START, start.unit(), "leave");
             case Action.StartDependents(_, var units, _) ->
-                Command.of(Script.START_DEPENDENTS, units.toArray(String[]::new));
+                Command.of(Script.START_DEPENDENTS, String.join(" ", units));
             case Action.Disable(_, var unit) -> Command.of(Script.ENABLE, unit, "disable");
             case Action.Enable(_, var unit) -> Command.of(Script.ENABLE, unit, "enable");
             case Action.CopyData(_, var directory, var suffix) -> Command.of(Script.COPY_DATA, directory, suffix);

@@ -1,7 +1,10 @@
-# start-dependents.sh UNIT...: starts these units and nothing that they require, so never etcd. Exit 3: one does not start.
+# start-dependents.sh 'UNIT...': starts these units and nothing that they require, so never etcd. Exit 3: one does not start.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
-set -u
+set -fu
+# The arguments after the first are those of the look that follows.
+# shellcheck disable=SC2086  # names without blanks
+set -- $1
 echo begun
 
 status=0
