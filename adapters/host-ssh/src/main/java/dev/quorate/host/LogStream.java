@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.database.Bytes;
@@ -32,7 +33,7 @@ final class LogStream implements StreamDrainer.Condition {
     private final CommittedEntries entries;
     private final V2Entries v2 = new V2Entries();
     private final UnbrokenEntries unbroken = new UnbrokenEntries();
-    private boolean hasSnapshot;
+    private final LoggedMembers members = new LoggedMembers();
     private long zeros;
 
     LogStream() {
@@ -52,7 +53,21 @@ final class LogStream implements StreamDrainer.Condition {
 
     /// Returns the tail only if the end of the log was found.
     Optional<WalTail> tail() {
-        return reading.filter(WalEnd.Found.class::isInstance).flatMap(_ -> tail);
+        var isLearner = database()
+                .filter(stored -> stored.learners().contains(members.own()))
+                .isPresent();
+        return logEnd().flatMap(_ -> tail).map(found -> isLearner ? found.promoting(members.own()) : found);
+    }
+
+    private Optional<LogEnd> logEnd() {
+        return reading.flatMap(read -> read instanceof WalEnd.Found(var end) ? Optional.of(end) : Optional.empty());
+    }
+
+    /// Whether the member list depends on files of the log that were not sent.
+    boolean needsEarlierFiles() {
+        return logEnd().flatMap(
+                        end -> database.filter(stored -> members.with(stored).needsEarlierEntries(end.commit())))
+                .isPresent();
     }
 
     boolean replaysV2() {
@@ -76,14 +91,15 @@ final class LogStream implements StreamDrainer.Condition {
 
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
-        var isWhole = reading.filter(WalEnd.Found.class::isInstance).isPresent();
-        return database.map(stored ->
-                isWhole ? stored.logged(entries.last(stored.index())).reproducible(isReproducible(stored)) : stored);
+        return database.map(stored -> logEnd().map(end -> stored.logged(entries.last(stored.index()))
+                        .reproducible(isReproducible(stored))
+                        .withMembers(members.with(stored).members(end.commit())))
+                .orElse(stored));
     }
 
     /// Entries that committing the log will write again count as replaced already.
     private boolean isReproducible(DatabaseEnd stored) {
-        return hasSnapshot
+        return members.hasSnapshot()
                 || (unbroken.reach(stored.index())
                         && tail.filter(end -> end.rewritten().isEmpty()).isPresent());
     }
@@ -112,7 +128,7 @@ final class LogStream implements StreamDrainer.Condition {
 
     private void take(String line) {
         begun |= line.endsWith("begun");
-        hasSnapshot |= line.equals("snapshot");
+        members.noteLine(line);
         if (line.startsWith("file ")) {
             WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
         } else if (line.matches("zeros \\d{1,18}")) {
@@ -139,6 +155,7 @@ final class LogStream implements StreamDrainer.Condition {
                 entries.note(record);
                 v2.note(record);
                 unbroken.note(record);
+                members.note(record);
             });
             var more = log.transferTo(OutputStream.nullOutputStream());
             return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);

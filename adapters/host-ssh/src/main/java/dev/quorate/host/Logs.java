@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds where a stopped member's log ends and how far its database goes. The last log file is enough, except just
-/// after etcd has started a new file: then the last two are read.
+/// after etcd has started a new file: then the last two are read. If the member list is in doubt, all files since the
+/// newest snapshot are.
 final class Logs {
     private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
 
@@ -25,6 +26,9 @@ final class Logs {
     private static final int OUT_OF_TIME = 124;
 
     private static final int KILLED = 137;
+
+    /// As a number of files: all that the next start would read.
+    private static final int SINCE_SNAPSHOT = 0;
 
     private final Redaction redaction;
 
@@ -129,7 +133,14 @@ final class Logs {
             case Answer.Lost(var obstacle, var why) ->
                 notRead(host + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " while we read the log")
                         + ". I only read there, so it is safe to ask again.");
-            case Answer.Exited exited -> ended(stream, exited, host, link.user(), directory);
+            case Answer.Exited exited ->
+                count != SINCE_SNAPSHOT
+                                && stream.needsEarlierFiles()
+                                && lastFiles(SINCE_SNAPSHOT, use, host, link, directory, deadline)
+                                        instanceof Settled whole
+                                && whole.answer() instanceof Read
+                        ? whole
+                        : ended(stream, exited, host, link.user(), directory);
         };
     }
 

@@ -1,20 +1,41 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.database.ProtoFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
 /// writes the same record to its own log. See docs/development/decisions/0010-commit-before-a-lone-start.md.
 ///
-/// - `rewritten`: entries that are written again before it, to replace those with the same indexes
+/// - `rewritten`: entries that are written before it. Each replaces the one with its index, if there is one
 record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<ProtoFields> rewritten) {
+    /// Returns the tail with one more entry, in which the learner promotes itself. etcd cannot start a learner alone.
+    /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`, where the type 0 adds a voter.
+    WalTail promoting(MemberId learner) {
+        var change = new ByteArrayOutputStream();
+        number(change, 2, 0);
+        number(change, 3, learner.value());
+        var context = "{\"id\":" + Long.toUnsignedString(learner.value()) + ",\"isPromote\":true}";
+        bytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
+        var entry = new ProtoFields(
+                Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
+        return new WalTail(
+                file,
+                position,
+                log,
+                Stream.concat(rewritten.stream(), Stream.of(entry)).toList());
+    }
+
     Command commit(String directory) {
         var records = Base64.getEncoder().encodeToString(records());
         return new Command(
@@ -68,7 +89,8 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
         // A crash may have happened between writing a new term's entries and writing its state.
         number(state, 1, Math.max(log.seenTerm(), log.term()));
         number(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
-        number(state, 3, Math.max(log.index(), log.commit()));
+        var last = rewritten.isEmpty() ? log.index() : rewritten.getLast().number(3);
+        number(state, 3, Math.max(last, log.commit()));
         return state.toByteArray();
     }
 

@@ -1,10 +1,10 @@
 # log-end.sh DIRECTORY COUNT USE: how far the data of the member in DIRECTORY goes. Changes nothing. Where USE is
 # `stopped`, only that of one that no process runs. Prints `begun`;
 # where there is a database, `database BYTES` and what it is asked for of it; a line `file NAME BYTES` for each of the last
-# COUNT files of the write-ahead log, `snapshot` if a start would begin at one, an empty line, and all the files as one gzip
-# stream. With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
+# COUNT files of the write-ahead log, `snapshot INDEX` and its members if a start would begin at one, an empty line, and all
+# the files as one gzip stream. With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
-# With `replayed` as INDEX, it sends those that the next start reads: all since the newest snapshot.
+# With `replayed` as INDEX or 0 as COUNT, it sends those that the next start reads: all since the newest snapshot.
 # Exit 3: no.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
@@ -16,7 +16,7 @@ echo begun
 set -- "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal
 [ -f "$1" ] || no "$directory holds no log in member/wal"
 first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
-if [ "$index" = replayed ]; then
+if [ "$index" = replayed ] || [ "$count" = 0 ]; then
   for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
   while [ -f "$snapshot" ] && [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$(first_index "${snapshot%.snap}")" ]; do shift; done
   count=$#
@@ -57,7 +57,11 @@ fi
 
 for log; do echo "file ${log##*/} $(stat -L -c %s -- "$log")"; done
 for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
-[ ! -f "$snapshot" ] || echo snapshot
+if [ -f "$snapshot" ]; then
+  echo "snapshot $(first_index "${snapshot%.snap}")"
+  # The keys of the v2 API are in the same file, and stay on the host. A quote within one of them is escaped.
+  grep -aoE '"Path":"/0/members/[0-9a-f]+/raftAttributes",[^}]*' -- "$snapshot" | head -n 100
+fi
 # etcd allocates 64 MB for a file at once. Comparing its unused end takes a tenth of the time of packing it. Without cmp,
 # all is sent.
 size=$(stat -L -c %s -- "$log")

@@ -50,6 +50,30 @@ final class RealMember implements AutoCloseable {
         start();
     }
 
+    /// Joins the cluster of `voter` as a learner.
+    RealMember(Path data, RealMember voter) throws IOException, InterruptedException {
+        this.data = data;
+        snapshotCount = voter.snapshotCount;
+        more = List.of("--initial-cluster-state=existing", "--initial-cluster=first=" + voter.peer + ",node1=" + peer);
+        voter.post("/v3/cluster/member/add", "{\"isLearner\":true,\"peerURLs\":[\"" + peer + "\"]}");
+        start();
+    }
+
+    void promote(RealMember learner) throws IOException, InterruptedException {
+        var id = learner.post("/v3/maintenance/status", "{}")
+                .path("header")
+                .path("member_id")
+                .asText();
+        Await.until("the learner is promoted", () -> {
+            try {
+                return post("/v3/cluster/member/promote", "{\"ID\":\"" + id + "\"}")
+                        .has("members");
+            } catch (IOException _) {
+                return false;
+            }
+        });
+    }
+
     /// What a member says of itself: `raftIndex` is the last index that is committed.
     record Status(long raftTerm, long raftIndex, long revision, long dbBytes, Version version) {}
 

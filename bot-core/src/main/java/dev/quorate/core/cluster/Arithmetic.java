@@ -68,7 +68,7 @@ public record Arithmetic(List<Seat> seats) {
             case Change.StandAlone(var url) ->
                 new Arithmetic(seats.stream()
                         .filter(seat -> seat.peerUrl().equals(url))
-                        .map(seat -> seat.withHealth(true))
+                        .map(seat -> seat.withHealth(true).asVoter())
                         .toList());
             case Change.Promote(var url) ->
                 new Arithmetic(seats.stream()

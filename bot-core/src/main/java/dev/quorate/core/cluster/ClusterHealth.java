@@ -169,7 +169,7 @@ public sealed interface ClusterHealth permits Picture {
         if (answered.isEmpty()) {
             return new NoQuorum(findings(state));
         }
-        var conflicts = conflicts(answered, current);
+        var conflicts = conflicts(state, answered, current);
         if (!conflicts.isEmpty()) {
             return new Blind(conflicts);
         }
@@ -244,7 +244,8 @@ public sealed interface ClusterHealth permits Picture {
 
     /// Returns contradictions between endpoints. Two linearizable reads in one look may differ while a change is being
     /// applied, so the caller confirms a conflict with a second look. Different cluster ids need no confirmation.
-    private static List<String> conflicts(List<EndpointView.Answered> answered, List<EndpointView.Answered> current) {
+    private static List<String> conflicts(
+            ClusterState state, List<EndpointView.Answered> answered, List<EndpointView.Answered> current) {
         var reasons = new ArrayList<String>();
         Set<ClusterId> ids = new HashSet<>();
         answered.forEach(view -> ids.add(view.status().clusterId()));
@@ -255,6 +256,12 @@ public sealed interface ClusterHealth permits Picture {
         if (current.stream().skip(1).anyMatch(view -> !listsSame(view, current.getFirst()))) {
             current.forEach(view -> reasons.add(
                     view.endpoint() + " lists " + memberships((EndpointView.Current) view.reading()) + "."));
+        }
+        if (reasons.isEmpty()) {
+            current.stream()
+                    .filter(view -> current.stream().anyMatch(other -> Split.areDuplicates(view, other, state)))
+                    .forEach(view -> reasons.add(view.endpoint() + " is one of several servers with the member id "
+                            + view.status().memberId() + "."));
         }
         return reasons;
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Whether the healthy voters hold the same data, as far as one look shows. Lag is not a difference.
@@ -71,8 +70,8 @@ public sealed interface DataComparison {
         public String instead() {
             var odd = odd();
             if (odd.isEmpty()) {
-                return "Do not remove or replace any member yet. Save a snapshot of each with `etcdctl snapshot save`,"
-                        + " and compare their keys. Keep the member that has what your clients need.";
+                return "Do not remove or replace any member yet. " + BotCommand.DIAGNOSE
+                        + " shows what each has, and how to keep the data of one.";
             }
             var cure = BotCommand.replace(odd.getFirst().address())
                     + ": it gets the data of the majority, and its own is set aside.";
@@ -136,28 +135,25 @@ public sealed interface DataComparison {
         if (furthest.isEmpty()) {
             return new Open("no healthy voter reports its revision");
         }
-        var lacking =
-                all.stream().filter(member -> member.lacks(furthest.get())).toList();
-        return lacking.isEmpty()
+        var byRevision = MemberData.groupByRevision(all);
+        return byRevision.size() == 1
                 ? hashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2))
-                : new Different(byRevision(all, lacking), voters);
+                : new Different(
+                        byRevision.stream()
+                                .flatMap(group -> byHash(group).stream())
+                                .toList(),
+                        voters);
     }
 
-    /// Groups the members when some lack data that others have. Groups by hash if every member reported one.
-    private static List<Group> byRevision(List<MemberData> all, List<MemberData> lacking) {
-        var hashed = hashed(all);
-        if (hashed.size() == all.size()) {
-            return groups(all, hashed);
-        }
-        var complete = all.stream().filter(member -> !lacking.contains(member)).toList();
-        return List.of(group(complete, MemberData::revision), group(lacking, MemberData::later));
-    }
-
-    private static Group group(List<MemberData> members, Function<MemberData, Long> revision) {
-        return new Group(
-                members.stream().map(MemberData::member).toList(),
-                members.stream().mapToLong(revision::apply).max().orElse(0),
-                Optional.empty());
+    /// Divides members of one revision further, if each has reported a hash.
+    private static List<Group> byHash(List<MemberData> members) {
+        var hashed = hashed(members);
+        return hashed.size() == members.size()
+                ? groups(members, hashed)
+                : List.of(new Group(
+                        members.stream().map(MemberData::member).toList(),
+                        MemberData.furthest(members).orElseThrow().revision(),
+                        Optional.empty()));
     }
 
     private static DataComparison hashes(List<MemberData> all, long revision, int voters, boolean old) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// - `index`: of the last raft entry applied to it
 /// - `newest`: the newest change that it still has; a different history has a different change at that revision
 /// - `shared`: whether the cluster has that change, too
-/// - `learners`: the members that had no vote when it was written
+/// - `learners`: those of `members` that have no vote
 /// - `alarms`: those stored in it. They apply again at every start, also in a new cluster
 /// - `growing`: its member runs, and committed more between two readings
 /// - `lastWrite`: the last entry of its member's log that writes keys and is known to be committed
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// - `clusterVersion`: the version that the members had agreed on when it was written
 /// - `reproducible`: a new member would get exactly this data. Either the log begins at a snapshot, so that etcd sends
 ///   the database, or the log still has every entry that was applied. False if that is not known
-/// - `members`: its member list; empty if that is damaged. Up to etcd 3.5 it may still have removed members
+/// - `members`: the list that etcd would start with, as [StoredMembership] reads it; empty if that is damaged
 public record DatabaseEnd(
         long revision,
         long index,

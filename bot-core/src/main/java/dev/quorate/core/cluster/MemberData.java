@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,5 +51,20 @@ public record MemberData(
     /// that revision. Then it is not lagging: its data differs.
     public boolean lacks(MemberData other) {
         return applied >= other.committed && later < other.revision;
+    }
+
+    /// Groups the members so that none lacks data of another in its group. The highest revision comes first.
+    public static List<List<MemberData>> groupByRevision(List<MemberData> all) {
+        var groups = new ArrayList<List<MemberData>>();
+        var left = new ArrayList<>(all);
+        while (!left.isEmpty()) {
+            var furthest = furthest(left).orElseThrow();
+            var group = left.stream()
+                    .filter(one -> one.equals(furthest) || !one.lacks(furthest))
+                    .toList();
+            groups.add(group);
+            left.removeAll(group);
+        }
+        return groups;
     }
 }

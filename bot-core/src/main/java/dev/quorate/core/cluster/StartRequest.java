@@ -19,11 +19,36 @@ public record StartRequest(
         Set<Address> givenUp,
         long fullAt,
         Optional<String> backup,
-        Pending pending) {
-
+        Pending pending,
+        ApprovedVersion approved) {
     public StartRequest {
         givenUp = Set.copyOf(givenUp);
     }
+
+    /// A start for which there is no card yet. The card will announce an unknown version.
+    public StartRequest(
+            Address host,
+            Kind kind,
+            Optional<ClusterId> cluster,
+            int voters,
+            Set<Address> givenUp,
+            long fullAt,
+            Optional<String> backup,
+            Pending pending) {
+        this(
+                host,
+                kind,
+                cluster,
+                voters,
+                givenUp,
+                fullAt,
+                backup,
+                pending,
+                new ApprovedVersion(Optional.empty(), true));
+    }
+
+    /// The version of etcd that the card names, and whether it warns that a start has an unknown one.
+    public record ApprovedVersion(Optional<Version> named, boolean allowsUnknown) {}
 
     public enum Kind {
         /// A member starts from its own data, and nobody has accepted any loss.
@@ -92,6 +117,13 @@ public record StartRequest(
                 givenUp,
                 fullAt,
                 backup,
-                new Pending(restarted, Set.of(), Set.of(), Optional.empty()));
+                new Pending(restarted, Set.of(), Set.of(), Optional.empty()),
+                approved);
+    }
+
+    /// Returns the start that puts the member back as it was before a recovery, apart from these hosts.
+    public StartRequest undoingRecovery(Optional<ClusterId> before, Set<Address> apartFrom) {
+        return new StartRequest(
+                host, Kind.UNDO_RECOVERY, before, voters, apartFrom, fullAt, Optional.empty(), pending, approved);
     }
 }

@@ -10,6 +10,21 @@ import java.util.Optional;
 /// - `seen`: must hold the stored data of all hosts, unless the start is that of a new member
 public record StartSafety(ClusterState seen, StartRequest start) {
 
+    /// The undo of a recovery puts each side of a split back as it was, so what the other sides answer does not count.
+    public StartSafety {
+        if (start.kind() == Kind.UNDO_RECOVERY && start.cluster().isEmpty()) {
+            seen = seen.with(seen.endpoints().stream()
+                    .map(view -> start.givenUp().contains(view.endpoint().address())
+                            ? new EndpointView.Silent(
+                                    view.endpoint(),
+                                    view.evidence(),
+                                    EndpointView.Silence.REFUSED,
+                                    "it is on another side")
+                            : view)
+                    .toList());
+        }
+    }
+
     public StartSafety(ClusterState seen, Address host, ClusterId cluster, int voters) {
         this(seen, StartRequest.toRejoin(host, cluster, voters));
     }

@@ -43,6 +43,16 @@ public record VersionStep(Version from, Version to, Version oldest) {
         return to.major() == oldest.major() && to.minor() == oldest.minor() + 1 ? Kind.NEXT_MINOR : Kind.TOO_NEW;
     }
 
+    /// Whether this is etcd's way back from 3.5: a late 3.4 with `--next-cluster-version-compatible`.
+    public boolean isAllowedDowngrade(HostView.UnitFacts unit) {
+        return line(oldest).equals("3.5")
+                && line(to).equals("3.4")
+                && to.isAtLeast(3, 4, 32)
+                && unit.setting("ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE")
+                        .filter(value -> !value.matches("(?i)0|f|false"))
+                        .isPresent();
+    }
+
     /// `3.6`
     public static String line(Version version) {
         return version.major() + "." + version.minor();

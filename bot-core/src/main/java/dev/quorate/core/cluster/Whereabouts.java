@@ -1,11 +1,12 @@
 package dev.quorate.core.cluster;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-/// Where a listed member really is: the host that answers as it or holds its log, whatever the member list says.
 
+/// Where a listed member really is: the host that answers as it or holds its log, whatever the member list says.
 public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) {
 
     private static final Set<String> LOCAL = Set.of("localhost", "127.0.0.1", "::1");
@@ -29,6 +30,53 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
                         .unit()
                         .map(unit -> new Whereabouts(member, hosts.getFirst().address(), unit))
                 : Optional.empty();
+    }
+
+    /// Finds the voters of the last known member list by the logs on the hosts.
+    public static List<Whereabouts> ofStoredVoters(ClusterState seen) {
+        var logs = seen.hosts().stream()
+                .flatMap(
+                        host -> host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal).stream())
+                .toList();
+        return seen.lastMemberList().stream()
+                .filter(member -> member.voter() && !member.peerUrls().isEmpty())
+                .flatMap(member -> logs.stream()
+                        .filter(log -> log.member().equals(member.id()))
+                        .findFirst()
+                        .flatMap(log -> of(seen, log.cluster(), member))
+                        .stream())
+                .toList();
+    }
+
+    /// Returns the voters if there is no quorum and the member list leads to none of them. One that can be reached
+    /// would
+    /// be enough, because it answers the others over their own connections.
+    public static List<Whereabouts> ofAllMoved(ClusterState seen) {
+        var voters = seen.health() instanceof ClusterHealth.NoQuorum ? ofStoredVoters(seen) : List.<Whereabouts>of();
+        return voters.size() > 1 && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasDeadName(seen))
+                ? voters.stream()
+                        .sorted(Comparator.comparing(Whereabouts::host))
+                        .toList()
+                : List.of();
+    }
+
+    /// Whether it is listed under a name that its settings no longer have, and that its peers fail to resolve.
+    private boolean hasDeadName(ClusterState seen) {
+        var listed = member.peerUrls().getFirst().host();
+        return peerUrl().filter(url -> !url.host().equalsIgnoreCase(listed)).isPresent()
+                && seen.addresses().stream()
+                        .flatMap(other -> seen.exam().log(other).stream())
+                        .anyMatch(line -> line.text().contains("lookup " + listed + " ")
+                                || line.text().contains("lookup " + listed + ":"));
+    }
+
+    /// Whether it listens at a new peer URL that it advertises, and also at the old one that the member list has.
+    public boolean isHalfMoved() {
+        var advertised = UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
+        return peerUrl().filter(listening()::contains).isPresent()
+                && member.peerUrls().stream()
+                        .allMatch(listed ->
+                                !advertised.contains(listed) && listening().contains(listed));
     }
 
     /// Returns the peer URL that the unit advertises, if it also listens for it and other hosts can use it.

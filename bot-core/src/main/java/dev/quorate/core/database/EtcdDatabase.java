@@ -5,12 +5,15 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.Version;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -18,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads the database file of etcd 3.4 to 3.7.
 ///
@@ -57,14 +62,15 @@ public final class EtcdDatabase {
             var newest = last.isPresent() ? first(last.get().key()) : 1;
             // If the newest change was a deletion, it may be compacted away. etcd then counts from the compaction.
             var compacted = Math.max(number(meta, "finishedCompactRev"), number(meta, "scheduledCompactRev"));
-            return new Found(new DatabaseEnd(
+            var end = new DatabaseEnd(
                             Math.max(newest, compacted),
                             number(meta, "consistent_index"),
                             last.isPresent() ? change(last.get(), newest, recent(keys)) : Optional.empty())
                     .withMembers(membersIfIntact(bolt))
                     .alarmed(alarms(bolt))
                     .withSize(bolt.allocatedBytes())
-                    .withClusterVersion(versionIfIntact(bolt)));
+                    .withClusterVersion(versionIfIntact(bolt));
+            return new Found(StoredMembership.correctedBy(confState(meta), end));
         } catch (Damage e) {
             return new Damaged(String.valueOf(e.getMessage()));
         }
@@ -130,9 +136,35 @@ public final class EtcdDatabase {
                             StandardCharsets.US_ASCII.decode(entry.key()).toString())
                     .orElseThrow(() -> new Damage("a member in it has no id"));
             var json = StandardCharsets.UTF_8.decode(entry.value(MOST_VALUE)).toString();
-            members.add(new StoredMembers.One(id, json.contains(LEARNER), peerUrl(json)));
+            members.add(parseMember(id, json));
         }
         return new StoredMembers.Listed(members);
+    }
+
+    /// Parses a member's JSON, which has the same form in the database, the log and a Raft snapshot.
+    public static StoredMembers.One parseMember(MemberId id, String json) {
+        return new StoredMembers.One(id, json.contains(LEARNER), peerUrl(json));
+    }
+
+    /// Reads `{"voters":[1,2],"learners":[3]}`. A database of etcd 3.4 has none.
+    private static StoredMembership.ConfState confState(Bucket meta) throws IOException {
+        var entry = meta.get("confState");
+        var json = entry.isEmpty()
+                ? ""
+                : StandardCharsets.US_ASCII
+                        .decode(entry.get().value(MOST_VALUE))
+                        .toString();
+        return new StoredMembership.ConfState(ids("voters", json), ids("learners", json));
+    }
+
+    private static Set<MemberId> ids(String field, String json) {
+        return Pattern.compile("\"" + field + "\":\\[([\\d,]*)]")
+                .matcher(json)
+                .results()
+                .flatMap(list -> Arrays.stream(list.group(1).split(",", -1)))
+                .filter(id -> !id.isEmpty())
+                .map(id -> new MemberId(new BigInteger(id).longValue()))
+                .collect(Collectors.toSet());
     }
 
     private static String peerUrl(String json) {

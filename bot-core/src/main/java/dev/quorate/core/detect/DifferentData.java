@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
-
 final class DifferentData implements Detector {
     static final Code DIFFERS = new Code(
             "data-differs",
@@ -26,7 +26,8 @@ final class DifferentData implements Detector {
             Severity.CRITICAL,
             "Clients get different answers from different members, or the alarm CORRUPT is raised.",
             "The members' data is not the same.",
-            "`replace member X` for the one that differs from the majority, unless it has more.");
+            "`replace member X` for the one that differs from the majority, unless it has more. Without a majority,"
+                    + " `recover cluster from X`.");
     static final Code ALARM = new Code(
             "corrupt-alarm",
             Layer.CLUSTER,
@@ -60,14 +61,17 @@ final class DifferentData implements Detector {
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
                                 + (odd.size() == 1 ? " holds" : " hold") + " different data from the majority.");
-        return finding.shownBy(different.groups().stream()
-                        .map(group -> Clue.read(seen.at(), group.words()))
-                        .toList())
+        var split = Split.in(seen);
+        return finding.shownBy(split.map(sides -> SplitCluster.evidence(sides, seen))
+                        .orElseGet(() -> different.groups().stream()
+                                .map(group -> Clue.read(seen.at(), group.words()))
+                                .toList()))
                 .meaning(
                         clear.isCorrupt()
                                 ? "etcd has raised the alarm CORRUPT and refuses all requests."
                                 : "Clients get different answers from different members.")
-                .curedBy(cure(different));
+                .curedBy(split.map(sides -> SplitCluster.whichToKeep(sides, seen))
+                        .orElseGet(() -> cure(different)));
     }
 
     /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
@@ -77,9 +81,8 @@ final class DifferentData implements Detector {
                 .furthest()
                 .filter(most -> odd.contains(most.members().getFirst()))
                 .isPresent();
-        return odd.isEmpty() || hasMore
-                ? new Cure.ByHand((hasMore ? different.furthest().orElseThrow().where() + " has more. " : "")
-                        + different.instead())
+        return hasMore
+                ? new Cure.ByHand(different.furthest().orElseThrow().where() + " has more. " + different.instead())
                 : new Cure.Command(
                         "Give it the data of the majority. Its own is set aside:",
                         BotCommand.replace(odd.getFirst().address()));

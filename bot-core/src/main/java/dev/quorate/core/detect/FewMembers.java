@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -18,7 +19,6 @@ import java.util.stream.Collectors;
 
 /// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no
 /// members.
-
 final class FewMembers implements Detector {
     static final Code FEW = new Code(
             "few-members",
@@ -60,9 +60,12 @@ final class FewMembers implements Detector {
                         .curedBy(cures(leftOut, clear, seen)));
     }
 
-    /// No member is added before all others are healthy voters, and their findings say how.
+    /// No member is added before all others are healthy voters that it can reach, and their findings say how.
     private static List<Cure> cures(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
-        if (clear.healthyVoters().size() < clear.members().size()) {
+        if (clear.healthyVoters().size() < clear.members().size()
+                || clear.voters().stream()
+                        .flatMap(voter -> Whereabouts.of(seen, clear.id(), voter).stream())
+                        .anyMatch(Whereabouts::isMisaddressed)) {
             return List.of();
         }
         var away = outside.stream().filter(host -> GoneHost.isAway(host, seen)).toList();

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 
 /// What one look adds up to. Detectors each see their own cause; here they are weighed against each other, so that
 /// following the first cure is never worse than doing nothing.
-
 public final class Findings {
     private Findings() {}
 
@@ -32,6 +31,7 @@ public final class Findings {
                                 LostQuorum.WAITING,
                                 LostQuorum.HOSTS_AWAY,
                                 LostQuorum.LOST,
+                                LostQuorum.ALL_MOVED,
                                 Unexplained.DOWN,
                                 Unexplained.UNCLEAR))
                 .toList();
@@ -90,7 +90,7 @@ public final class Findings {
 
     /// Whether the finding says that the cluster itself has no quorum.
     public static boolean isLostQuorum(Finding finding) {
-        return List.of(LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST)
+        return List.of(LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST, LostQuorum.ALL_MOVED)
                 .contains(finding.code());
     }
 
@@ -179,7 +179,14 @@ public final class Findings {
         if (finding.layer() == Layer.BOT) {
             return 0;
         }
-        if (List.of(MissingData.AHEAD, MissingData.LOST, LostQuorum.LOST, LostQuorum.HOSTS_AWAY, Unexplained.UNCLEAR)
+        if (List.of(
+                        MissingData.AHEAD,
+                        MissingData.LOST,
+                        LostQuorum.LOST,
+                        LostQuorum.HOSTS_AWAY,
+                        LostQuorum.ALL_MOVED,
+                        SplitCluster.SPLIT,
+                        Unexplained.UNCLEAR)
                 .contains(finding.code())) {
             return 1;
         }

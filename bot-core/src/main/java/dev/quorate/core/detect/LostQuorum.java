@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 
 /// Decides what a missing quorum calls for. A recovery by force is advised only when a majority's data is seen to be
 /// gone. While a majority may still have its data, bringing those members back loses nothing.
-
 record LostQuorum(ClusterState seen, List<Finding> found) {
     static final Code WAITING = new Code(
             "no-quorum",
@@ -47,6 +47,13 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
             "There is no quorum, and most members cannot start.",
             "The data of a majority is gone or damaged.",
             "`recover cluster from X`, or `restore cluster from latest` if no member has data.");
+    static final Code ALL_MOVED = new Code(
+            "all-peer-urls-wrong",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "There is no leader since all members got other addresses.",
+            "The member list in the data still has the old peer URLs.",
+            "Let the members listen at the old URLs too, or `recover cluster from X`.");
     static final Code HIDDEN = new Code(
             "quorum-hidden",
             Layer.BOT,
@@ -81,6 +88,11 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 .toList();
         if (members.size() - withoutData.size() < majority) {
             return Optional.of(lost(withoutData, away));
+        }
+        var moved = Whereabouts.ofAllMoved(seen);
+        if (moved.size() >= majority
+                && found.stream().noneMatch(one -> one.code().equals(PeerScheme.DIFFERS))) {
+            return Optional.of(allMoved(moved, away));
         }
         return Optional.of(
                 others.size() < majority
@@ -162,6 +174,21 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .inCluster("There is no quorum without " + names(away) + ", where etcd does not run.")
                         .meaning(EFFECT);
         return rebuilt(finding.shownBy(copies()), away);
+    }
+
+    private Finding allMoved(List<Whereabouts> moved, List<Address> away) {
+        var finding = ALL_MOVED
+                .inCluster("There is no quorum, because the member list has the old peer URL of every member.")
+                .shownBy(copies())
+                .meaning(EFFECT + " The data is intact, but the list cannot be changed without a quorum.");
+        var fix = new Cure.Command(
+                "Restart etcd on each. When the quorum is back, correct one entry after the other:",
+                BotCommand.fixPeerUrl(moved.getFirst().host()));
+        return finding.curedBy(new Cure.Choice(
+                "Can the hosts use their old addresses for a few minutes?",
+                Stream.concat(moved.stream().map(WrongPeerUrl::listenAsListed), Stream.of(fix))
+                        .toList(),
+                rebuilt(finding, away).cures()));
     }
 
     private Finding lost(List<Address> withoutData, List<Address> away) {

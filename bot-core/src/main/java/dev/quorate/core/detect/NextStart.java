@@ -99,7 +99,8 @@ final class NextStart implements Detector {
     /// The first cause often brings on the later ones: a missing file of settings also hides the data directory.
     private static Stream<Finding> on(ExaminedHost host, UnitFacts unit) {
         var step = host.member().flatMap(member -> VersionStep.of(host.seen(), member, host.address()));
-        var failing = step.flatMap(known -> version(host, known))
+        var failing = step.filter(known -> !known.isAllowedDowngrade(unit))
+                .flatMap(known -> version(host, known))
                 .or(() -> new NextSettings(host, unit).lack().map(lack -> finding(host, lack)))
                 .or(() -> host.exam().flatMap(HostExam::nextStart).stream()
                         .flatMap(trial -> trial.lacks().stream())

@@ -23,19 +23,30 @@ import java.util.stream.Stream;
 record NextVersion(ClusterState seen, StartRequest start) {
 
     StartVerdict verdict() {
-        // A new member joins whatever version the others agree on, and a restore leaves its snapshot as the way back.
-        if (start.kind() == StartRequest.Kind.NEW_MEMBER || start.kind() == StartRequest.Kind.RESTORED) {
+        // A new member joins whatever version the others agree on.
+        if (start.kind() == StartRequest.Kind.NEW_MEMBER) {
             return new StartVerdict.Safe();
+        }
+        if (start.kind() == StartRequest.Kind.RESTORED) {
+            return ofRestore();
         }
         var stored = stored(start.host()).or(seen::clusterVersion);
         var running = others().flatMap(host -> running(host).stream()).toList();
-        var agreed = stored.or(() -> Stream.concat(running(start.host()).stream(), running.stream())
-                        .min(Version::compareTo))
-                .filter(version -> version.generation() == Generation.V3);
+        var agreed = stored.or(() ->
+                Stream.concat(running(start.host()).stream(), running.stream()).min(Version::compareTo));
         // A program that does not tell its version may be the one that the others have moved on to.
         var next = installed(start.host()).or(() -> running.stream().max(Version::compareTo));
-        if (agreed.isEmpty() || next.isEmpty()) {
+        if (agreed.or(() -> next)
+                .filter(version -> version.generation() == Generation.V2)
+                .isPresent()) {
             return new StartVerdict.Safe();
+        }
+        if (agreed.isEmpty() || next.isEmpty()) {
+            // A database without a version belongs to a cluster that has not agreed on one yet.
+            var hasNone = agreed.isEmpty() && database(start.host()).isPresent();
+            var isKept = others().anyMatch(
+                            host -> agreed.map(old -> keepsClusterAt(old, host)).orElseGet(() -> staysStopped(host)));
+            return hasNone || isKept ? new StartVerdict.Safe() : unknown();
         }
         var from = agreed.get();
         var to = next.get();
@@ -46,9 +57,53 @@ record NextVersion(ClusterState seen, StartRequest start) {
                         ? new StartVerdict.Safe()
                         : new StartVerdict.Final(start.host(), from, to);
             // The members that run may all be ahead of the cluster's version, so only the stored one proves this.
-            case TOO_OLD -> stored.isPresent() ? unfit(from, to) : new StartVerdict.Safe();
+            case TOO_OLD ->
+                stored.isPresent()
+                                && seen.unit(start.host())
+                                        .filter(new VersionStep(from, to, from)::isAllowedDowngrade)
+                                        .isEmpty()
+                        ? unfit(from, to)
+                        : new StartVerdict.Safe();
             case TOO_NEW -> unfit(from, to);
         };
+    }
+
+    /// A restore may go back to an older etcd. Planning compares with the cluster that it replaces. By the time of the
+    /// start that data is gone, so the run compares with the card.
+    private StartVerdict ofRestore() {
+        var isPlanning = start.pending().changed().contains(start.host());
+        var before = isPlanning
+                ? seen.clusterVersion()
+                        .or(() -> seen.answered().stream()
+                                .map(view -> view.status().version())
+                                .min(Version::compareTo))
+                : start.approved().named().filter(_ -> !start.approved().allowsUnknown());
+        return installed(start.host())
+                .map(to -> before.filter(from -> from.compareTo(to) < 0 && !from.sameMinor(to))
+                        .filter(from -> others().noneMatch(host ->
+                                installed(host).filter(from::sameMinor).isPresent()))
+                        .<StartVerdict>map(from -> new StartVerdict.Final(start.host(), from, to))
+                        .orElseGet(StartVerdict.Safe::new))
+                .orElseGet(this::unknown);
+    }
+
+    /// Some installations never tell their version, so people may approve such a start.
+    private StartVerdict unknown() {
+        var missing = installed(start.host()).isEmpty()
+                ? "which version of etcd is installed on "
+                : "which version of etcd wrote the data on ";
+        return start.approved().allowsUnknown()
+                ? new StartVerdict.Safe()
+                : new StartVerdict.Unknown(
+                        "I cannot tell " + missing + start.host()
+                                + ". If a newer minor version starts there, the old one no longer starts afterwards.",
+                        "Check the installed version. A new plan for this start lets you approve it.");
+    }
+
+    private boolean staysStopped(Address host) {
+        return start.pending().stopped().contains(host)
+                || (!start.pending().started().contains(host)
+                        && seen.unit(host).filter(UnitFacts::stopped).isPresent());
     }
 
     /// A member holds the upgrade open while it runs the old version, and while it is seen not to run at all. A host
@@ -94,11 +149,7 @@ record NextVersion(ClusterState seen, StartRequest start) {
 
     /// A cluster begins at 3.0 and stays there for its first seconds, whatever its members run.
     private Optional<Version> stored(Address host) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
-                .flatMap(DataDirectory::database)
-                .flatMap(DatabaseEnd::clusterVersion)
-                .filter(version -> version.isAtLeast(3, 1, 0));
+        return database(host).flatMap(DatabaseEnd::clusterVersion).filter(version -> version.isAtLeast(3, 1, 0));
     }
 
     private StartVerdict unfit(Version agreed, Version installed) {
@@ -106,5 +157,9 @@ record NextVersion(ClusterState seen, StartRequest start) {
                 "etcd " + installed + " is installed on " + start.host() + ", and does not start in a cluster of "
                         + VersionStep.line(agreed) + ".",
                 "Install etcd " + VersionStep.line(agreed) + " on " + start.host() + ".");
+    }
+
+    private Optional<DatabaseEnd> database(Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
     }
 }

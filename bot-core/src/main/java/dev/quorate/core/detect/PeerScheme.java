@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
 /// cannot be changed without a quorum, so the settings have to go back first.
 final class PeerScheme implements Detector {
-    private static final Code DIFFERS = new Code(
+    static final Code DIFFERS = new Code(
             "peer-scheme-differs",
             Layer.CLUSTER,
             Severity.WARNING,

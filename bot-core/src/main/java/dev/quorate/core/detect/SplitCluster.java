@@ -5,10 +5,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -17,12 +15,10 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The endpoints answer as more than one cluster.
+/// The hosts form more than one cluster.
 final class SplitCluster implements Detector {
 
     static final Code ALONE = new Code(
@@ -39,7 +35,7 @@ final class SplitCluster implements Detector {
             Severity.CRITICAL,
             "Clients get different data from different endpoints.",
             "The cluster has split in two, or an endpoint belongs to another cluster.",
-            "Save a snapshot of each side, and choose one.");
+            "Choose the side to keep, then `recover cluster from X`.");
 
     @Override
     public List<Code> codes() {
@@ -48,16 +44,17 @@ final class SplitCluster implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Blind)) {
+        if (seen.health() instanceof ClusterHealth.Clear) {
             return List.of();
         }
-        return Stray.in(seen).map(stray -> List.of(alone(stray, seen))).orElseGet(() -> {
-            var sides = sides(seen);
-            return sides.size() < 2 ? List.of() : List.of(split(sides, seen));
-        });
+        return Split.in(seen)
+                .map(split ->
+                        Stray.in(seen).map(stray -> alone(stray, split, seen)).orElseGet(() -> split(split, seen)))
+                .stream()
+                .toList();
     }
 
-    private static Finding alone(Stray stray, ClusterState seen) {
+    private static Finding alone(Stray stray, Split split, ClusterState seen) {
         var at = stray.host();
         var finding = ALONE.on(at, at + " runs a cluster of its own, and the others miss it.")
                 .shownBy(
@@ -90,71 +87,19 @@ final class SplitCluster implements Detector {
                         + (decide
                                 ? " Its data may be the one to keep, so I will not replace it."
                                 : " Either side may have writes that the other lacks."))
-                .curedBy(compare(List.of(
-                        stray.view(),
-                        stray.rest()
-                                .answeringAs(stray.health()
-                                        .healthyVoters()
-                                        .getFirst()
-                                        .id())
-                                .orElseThrow())))
-                .curedBy(giveUp(stray, seen));
+                .curedBy(whichToKeep(split, seen));
     }
 
-    private static List<Cure> giveUp(Stray stray, ClusterState seen) {
-        var at = stray.host();
-        var then = " Then ask " + BotCommand.replace(at) + ".";
-        return seen.unit(at).stream()
-                .flatMap(unit -> seen.facts(at).flatMap(HostView.Facts::data).stream()
-                        .<Cure>map(data -> new Cure.ByHand(
-                                "Only if the others have all that you need, stop etcd on " + at
-                                        + " and set its data aside."
-                                        + (unit.forcesNewCluster()
-                                                ? " Take force-new-cluster out of its settings."
-                                                : "")
-                                        + then,
-                                unit.stopCommand(),
-                                new HostFocus(
-                                                at,
-                                                unit.name(),
-                                                data.path(),
-                                                unit.walDirectory().orElse(""))
-                                        .moveAside("alone"))))
+    private static Finding split(Split split, ClusterState seen) {
+        var finding = SPLIT.inCluster("The hosts form " + split.sides().size() + " different clusters.")
+                .shownBy(evidence(split, seen));
+        var serving = split.sides().stream().filter(Split.Side::serves).toList();
+        var idle = split.sides().stream()
+                .filter(side -> !side.serves())
+                .flatMap(side -> side.answers().stream())
                 .toList();
-    }
-
-    /// Members that read from a quorum are on one side if they list the same members and follow the same leader. Either
-    /// alone differs for a moment in one cluster. Of the others only the cluster id is certain.
-    private static List<List<EndpointView.Answered>> sides(ClusterState seen) {
-        var sides = new ArrayList<List<EndpointView.Answered>>();
-        var servingFirst = seen.answered().stream().sorted(Comparator.comparing(view -> !serves(view)));
-        servingFirst.forEach(view -> sides.stream()
-                .filter(side -> isSameSide(side.getFirst(), view))
-                .findFirst()
-                .ifPresentOrElse(side -> side.add(view), () -> sides.add(new ArrayList<>(List.of(view)))));
-        return sides;
-    }
-
-    private static boolean isSameSide(EndpointView.Answered one, EndpointView.Answered other) {
-        return one.status().clusterId().equals(other.status().clusterId())
-                && (!serves(other)
-                        || one.status().leader().equals(other.status().leader())
-                        || ids(one).equals(ids(other)));
-    }
-
-    private static Finding split(List<List<EndpointView.Answered>> sides, ClusterState seen) {
-        var finding = SPLIT.inCluster("My endpoints answer as " + sides.size() + " different clusters.")
-                .shownBy(sides.stream()
-                        .map(side -> Clue.read(seen.at(), words(side)))
-                        .toList());
-        var idle = sides.stream()
-                .filter(side -> !serves(side.getFirst()))
-                .flatMap(List::stream)
-                .toList();
-        if (!idle.isEmpty()
-                && serves(sides.getFirst().getFirst())
-                && !serves(sides.get(1).getFirst())) {
-            return finding.meaning("Only " + hosts(sides.getFirst())
+        if (serving.size() == 1) {
+            return finding.meaning("Only " + serving.getFirst().names()
                             + " can take writes. The rest may still have data that the cluster lacks.")
                     .curedBy(stopping(idle, seen));
         }
@@ -164,19 +109,46 @@ final class SplitCluster implements Detector {
                         .filter(id -> lineage.supersedes(id, view.status().clusterId()))
                         .isPresent())
                 .toList();
-        if (!outdated.isEmpty() && !serves(sides.getFirst().getFirst())) {
+        if (!outdated.isEmpty() && serving.isEmpty()) {
             return finding.meaning("No side takes writes. The id on " + hosts(outdated)
                             + " is one that the cluster had before a restore.")
                     .curedBy(stopping(outdated, seen));
         }
         return finding.meaning(
-                        "Either an endpoint in my configuration belongs to another cluster, or this one has split"
-                                + " after a restore or a force-new-cluster on some hosts. The keys tell which. After a"
-                                + " split each side may have writes that the other lacks.")
-                .curedBy(compare(sides.stream().map(List::getFirst).toList()))
-                .curedBy(new Cure.ByHand(
-                        "If an endpoint is wrong, correct my configuration. Otherwise point all clients at the"
-                                + " side that you keep, stop etcd on the other hosts, and ask `diagnose`."));
+                        "That happens when etcd first starts before its member list is set, and after a restore or a"
+                            + " force-new-cluster on some hosts. Each side may have writes that the others lack, and"
+                            + " etcd cannot merge them. If an endpoint belongs to another cluster, only correct my"
+                            + " configuration.")
+                .curedBy(whichToKeep(split, seen));
+    }
+
+    static List<Clue> evidence(Split split, ClusterState seen) {
+        return split.sides().stream()
+                .map(side -> Clue.read(seen.at(), side.describe(seen)))
+                .toList();
+    }
+
+    /// Suggests the furthest side. A higher revision does not make its data the right one, so people must answer.
+    static Cure whichToKeep(Split split, ClusterState seen) {
+        var resort = new LastResort(seen);
+        var first = split.candidates().getFirst();
+        var others = split.candidates().stream()
+                .skip(1)
+                .<Cure>map(side -> new Cure.Command(
+                        "You can keep the data of " + side.names() + " instead.", resort.recovery(side.source())))
+                .toList();
+        return new Cure.Choice(
+                (split.sides().stream().anyMatch(Split.Side::serves)
+                                ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
+                                : "")
+                        + "Do you want to keep the data of " + first.names() + "?",
+                List.of(new Cure.Command(
+                        "I back up every side, and rebuild the cluster from that one.",
+                        resort.recovery(first.source()))),
+                others.isEmpty()
+                        ? List.of(new Cure.ByHand(
+                                "I see no data on any other side. Delete nothing, and look for a snapshot."))
+                        : others);
     }
 
     private static Cure stopping(List<EndpointView.Answered> side, ClusterState seen) {
@@ -190,36 +162,7 @@ final class SplitCluster implements Detector {
                         .toList());
     }
 
-    private static Cure compare(List<EndpointView.Answered> sides) {
-        return new Cure.ByHand(
-                "Delete nothing. Save a snapshot of each side, with your usual etcdctl options, and compare their"
-                        + " keys.",
-                sides.stream()
-                        .map(view -> "etcdctl --endpoints=" + view.endpoint() + " snapshot save "
-                                + view.endpoint().host() + ".db")
-                        .toList());
-    }
-
-    private static String words(List<EndpointView.Answered> side) {
-        return hosts(side) + ": cluster " + side.getFirst().status().clusterId() + ", revision "
-                + side.stream()
-                        .mapToLong(view -> view.status().revision())
-                        .max()
-                        .orElse(0)
-                + (serves(side.getFirst()) ? ", with a quorum." : ", without a quorum.");
-    }
-
     private static String hosts(List<EndpointView.Answered> side) {
         return side.stream().map(view -> view.endpoint().host()).collect(Collectors.joining(" and "));
-    }
-
-    private static boolean serves(EndpointView.Answered view) {
-        return view.reading() instanceof EndpointView.Current;
-    }
-
-    private static List<MemberId> ids(EndpointView.Answered view) {
-        return view.reading() instanceof EndpointView.Current current
-                ? current.members().stream().map(Member::id).toList()
-                : List.of();
     }
 }

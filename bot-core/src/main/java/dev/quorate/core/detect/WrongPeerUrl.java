@@ -2,10 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -50,23 +47,19 @@ final class WrongPeerUrl implements Detector {
                         .flatMap(found -> finding(found, clear, seen).stream())
                         .toList();
             case ClusterHealth.NoQuorum _ ->
-                seen.lastMemberList().stream()
-                        .filter(member -> member.voter() && !member.peerUrls().isEmpty())
-                        .flatMap(member ->
-                                clusterOf(member, seen).flatMap(id -> Whereabouts.of(seen, id, member)).stream())
+                Whereabouts.ofStoredVoters(seen).stream()
                         .flatMap(found -> withoutQuorum(found, seen).stream())
                         .toList();
             case ClusterHealth.Blind _ -> List.of();
         };
     }
 
-    private static Optional<ClusterId> clusterOf(Member member, ClusterState seen) {
-        return seen.hosts().stream()
-                .flatMap(
-                        host -> host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal).stream())
-                .filter(log -> log.member().equals(member.id()))
-                .map(HostView.WalIdentity::cluster)
-                .findFirst();
+    /// Lets the peers reach a member where the list has it, while the list cannot be changed.
+    static Cure listenAsListed(Whereabouts found) {
+        var listed = found.member().peerUrls().getFirst();
+        return new Cure.ByHand("On " + found.host() + ", "
+                + (found.hasMoved() ? "add the address " + listed.host() + " if no other host has it, and " : "")
+                + "let etcd listen for its peers at " + listed + " too.");
     }
 
     /// The list cannot be changed now, so the member has to go where the list has it. A lone member needs no peer,
@@ -87,11 +80,7 @@ final class WrongPeerUrl implements Detector {
                         .meaning("Other members cannot connect to it, and the list cannot be changed without a quorum."
                                 + " Its data needs no replacement.")
                         .curedBy(
-                                new Cure.ByHand("On " + at + ", "
-                                        + (found.hasMoved()
-                                                ? "add the address " + listed.host() + " if no other host has it, and "
-                                                : "")
-                                        + "let etcd listen for its peers at " + listed + " too."),
+                                listenAsListed(found),
                                 new Cure.Command(
                                         "When the quorum is back, correct the member list:",
                                         BotCommand.fixPeerUrl(at))));
@@ -109,19 +98,30 @@ final class WrongPeerUrl implements Detector {
                 : List.<Cure>of(new Cure.Command("Then start etcd:", BotCommand.start(at)));
         var fix = BotCommand.fixPeerUrl(at);
         var moved = "The member at " + listed.host() + " has a new address, " + at + ".";
-        if (found.isMisaddressed()) {
+        if (found.isMisaddressed() || found.isHalfMoved()) {
             var real = found.peerUrl().orElseThrow();
             var finding = found.hasMoved()
                     ? MOVED.on(subject, moved)
                     : WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
-            return Optional.of(finding.as(isUp && clear.members().size() == 1 ? Severity.NOTE : Severity.WARNING)
+            return Optional.of(finding.as(
+                            isUp
+                                            && clear.members().size() == 1
+                                            && seen.endpoints().size() == 1
+                                    ? Severity.NOTE
+                                    : Severity.WARNING)
                     .shownBy(Clue.read(
                             seen.at(),
                             "The member list has " + listed + ". "
                                     + found.unit().name() + " on " + at + " advertises " + real + "."))
-                    .meaning("Other members cannot connect to it."
-                            + (isUp ? " It works over its own connections, but cannot receive a snapshot." : "")
-                            + " Its data needs no replacement.")
+                    .meaning(
+                            !found.isMisaddressed()
+                                    ? "It listens at both for now. It loses its peers when the old one goes away."
+                                    : "Other members cannot connect to it."
+                                            + (isUp && clear.members().size() > 1
+                                                    ? " It works over its own connections, but cannot receive a"
+                                                            + " snapshot."
+                                                    : "")
+                                            + " Its data needs no replacement.")
                     .curedBy(new Cure.Command("Correct the member list:", fix))
                     .curedBy(start));
         }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -23,6 +24,8 @@ final class AnotherCluster {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear ->
                 isOurs(seen, clear.id()) ? Optional.empty() : Optional.of(answersAs(seen, clear.id()));
+            case ClusterHealth.NoQuorum _
+            when Split.in(seen).isPresent() && withOwnLog(seen).isPresent() -> Optional.empty();
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
                         .flatMap(host ->
@@ -95,6 +98,11 @@ final class AnotherCluster {
                 .map(view -> view.status().clusterId())
                 .distinct()
                 .toList();
+        if (Split.in(seen).isPresent()
+                && ids.stream().noneMatch(seen.lineage()::accepts)
+                && withOwnLog(seen).isEmpty()) {
+            return Optional.of(answersAs(seen, ids.getFirst()));
+        }
         if (ids.size() < 2 || !ids.stream().allMatch(seen.lineage()::knows)) {
             return Optional.empty();
         }

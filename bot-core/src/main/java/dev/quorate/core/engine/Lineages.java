@@ -82,7 +82,7 @@ public final class Lineages {
         void add(PastRun run) {
             switch (run.kind()) {
                 case ORDINARY, RECOVERY -> serves(run.id());
-                case RESTORE -> restored(run);
+                case RESTORE, SPLIT_RECOVERY -> restored(run);
             }
             if (run.kind() == PastRun.Kind.RECOVERY && run.isDone()) {
                 goOnAs(run.id());

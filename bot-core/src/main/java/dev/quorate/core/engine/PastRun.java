@@ -17,11 +17,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// What one run says about the past of its cluster.
 ///
 /// - `id`: that of its plan; for a restore, the new one
-/// - `replaced`: the id before a restore, if its plan names it
+/// - `replaced`: the id before a restore or the end of a split, if its plan names it
 /// - `suffix`: under which a restore sets the old data aside
 /// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored
 ///   cluster has clients
@@ -45,6 +46,8 @@ record PastRun(
     enum Kind {
         ORDINARY,
         RECOVERY,
+        /// A recovery that keeps one side of a split, whose id may not be on record.
+        SPLIT_RECOVERY,
         RESTORE
     }
 
@@ -59,7 +62,10 @@ record PastRun(
                 kind,
                 plan.clusterId(),
                 replaced(plan),
-                plan.actions(Action.SetAside.class).map(Action.SetAside::suffix).findFirst(),
+                plan.actions(Action.SetAside.class)
+                        .map(Action.SetAside::suffix)
+                        .findFirst()
+                        .filter(_ -> kind == Kind.RESTORE),
                 run.state(),
                 run.touched(),
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
@@ -95,7 +101,7 @@ record PastRun(
 
     /// Whether people have approved that the cluster continues from another copy, and it does.
     boolean startsOver() {
-        return kind == Kind.RESTORE ? served : kind == Kind.RECOVERY && isDone();
+        return kind == Kind.RESTORE || kind == Kind.SPLIT_RECOVERY ? served : kind == Kind.RECOVERY && isDone();
     }
 
     List<Address> heldDown() {
@@ -109,6 +115,9 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
+        if (!plan.sides().isEmpty()) {
+            return Kind.SPLIT_RECOVERY;
+        }
         return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;
     }
 
@@ -118,7 +127,12 @@ record PastRun(
                 .filter(Action.RestoreData.class::isInstance)
                 .map(Action.RestoreData.class::cast)
                 .findFirst()
-                .flatMap(made -> Lineage.replacedWith(made.token()));
+                .flatMap(made -> Lineage.replacedWith(made.token()))
+                .or(() -> plan.steps().stream()
+                        .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide kept
+                                ? kept.knownAs().stream()
+                                : Stream.empty())
+                        .findFirst());
     }
 
     private static long revision(Plan plan) {

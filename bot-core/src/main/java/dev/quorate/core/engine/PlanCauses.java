@@ -15,7 +15,6 @@ import java.util.Optional;
 
 /// Puts on a plan's card why it is needed, or which milder cure fits. A person may ask for any plan; whoever approves
 /// it should know what the bot would have advised.
-
 record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
 
     Plan on(Plan plan) {
@@ -41,8 +40,9 @@ record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
     }
 
     private boolean advisesIt(Finding finding) {
-        return finding.commands().stream()
-                .anyMatch(command -> command.startsWith(runbook.phrase().head()));
+        return !finding.cures().isEmpty()
+                && mildest(finding).commands().stream()
+                        .anyMatch(command -> command.startsWith(runbook.phrase().head()));
     }
 
     private static String instead(List<Finding> concerned) {

@@ -121,7 +121,8 @@ record StepAttempt(Plan plan, Mark mark) {
     /// with. The undo of a restore brings that id back.
     private boolean isApproved(ClusterId id) {
         return id.equals(plan.clusterId())
-                || (id.hex().equals(plan.fingerprint().facts().get("cluster"))
+                || ((id.hex().equals(plan.fingerprint().facts().get("cluster"))
+                                || !plan.sides().isEmpty())
                         && plan.steps().subList(0, mark.step()).stream()
                                 .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                         || (plan.makesItAnew()

@@ -13,11 +13,11 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// A card as every chat and the terminal show it, without markup.
 ///
 /// - `facts`: what people decide from; `details`: the warnings, all steps in phases, and the other remarks
 /// - `missing`: says which steps and remarks did not fit. Such a plan can be approved only after reading its file.
-
 public record CardView(String title, Line status, List<Row> facts, List<Row> details, Optional<Line> missing) {
     /// Nobody reads more steps than these on a card.
     private static final int MOST_STEPS = 100;

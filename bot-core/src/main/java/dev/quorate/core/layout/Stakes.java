@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-/// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
 
+/// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
 record Stakes(Plan plan) {
     private static final int MOST_HOSTS = 3;
     private static final Pattern STAMP = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");

@@ -12,11 +12,11 @@ import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import java.util.Optional;
+
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
 /// they are neither stored nor hashed.
 ///
 /// - `host`: where the step works, if the words do not say it
-
 record StepLabel(String words, Part part, Optional<String> host) {
     /// The first five give a phase its name. The others belong to the phase around them.
     enum Part {

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Detail;
@@ -43,7 +44,10 @@ public record DatabaseLook(ClusterReader cluster) {
 
     /// Prepares the look for planning.
     public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
-        if (!runbook.details().contains(Detail.DATABASES) && !runbook.details().contains(Detail.USAGE)) {
+        // The card of a split shows how many keys each side has.
+        if (Split.in(seen).isEmpty()
+                && !runbook.details().contains(Detail.DATABASES)
+                && !runbook.details().contains(Detail.USAGE)) {
             return runbook.touchesMembers() ? withHiddenQuotas(withClusterVersion(seen)) : seen;
         }
         var sampled = sampled(seen);

@@ -53,6 +53,7 @@ public record Hashes(ClusterReader cluster, Clock clock) {
     public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
         return seen.health() instanceof ClusterHealth.Clear health
                         && (health.isCorrupt()
+                                || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
                                 || (runbook.details().contains(Detail.HASHES)
                                         && health.quorum().healthy()
                                                 == health.quorum().voters()))
@@ -62,11 +63,13 @@ public record Hashes(ClusterReader cluster, Clock clock) {
 
     private Map<MemberId, DataHash> hashes(ClusterState seen, List<MemberData> members) throws InterruptedException {
         var furthest = MemberData.furthest(members).orElseThrow();
-        var lacking = members.stream().filter(one -> one.lacks(furthest)).toList();
-        if (!lacking.isEmpty()) {
-            // These members will never reach the highest revision, but may agree with each other.
-            var common = lacking.stream().mapToLong(MemberData::revision).min().orElse(0);
-            return hashes(seen, members, one -> lacking.contains(one) ? common : furthest.revision());
+        var groups = MemberData.groupByRevision(members);
+        if (groups.size() > 1) {
+            // Some members will never reach the highest revision, but may agree with each other.
+            var revisions = new HashMap<MemberData, Long>();
+            groups.forEach(group -> group.forEach(one ->
+                    revisions.put(one, MemberData.furthest(group).orElseThrow().revision())));
+            return hashes(seen, members, one -> revisions.getOrDefault(one, one.revision()));
         }
         var told = hashes(seen, members, _ -> furthest.revision());
         for (var tries = 0; tries < AFTER_COMPACTION && isOvertaken(told); tries++) {

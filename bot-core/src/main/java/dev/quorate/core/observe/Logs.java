@@ -20,8 +20,7 @@ public record Logs(HostReader hosts) {
 
     /// Adds to the look the end of each stopped member's log.
     ClusterState in(ClusterState seen) throws InterruptedException {
-        if (seen.health() instanceof ClusterHealth.Blind
-                || seen.hosts().stream().noneMatch(host -> stopped(host).isPresent())) {
+        if (seen.hosts().stream().noneMatch(host -> stopped(host).isPresent())) {
             return seen;
         }
         var isLost = seen.health() instanceof ClusterHealth.NoQuorum;

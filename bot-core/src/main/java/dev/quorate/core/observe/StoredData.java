@@ -56,7 +56,8 @@ public record StoredData(ClusterReader cluster, Clock clock) {
                 .filter(path -> path.endsWith(KeptCopies.LONE))
                 .flatMap(path -> {
                     var stored = cluster.hosts().readSetAside(host.address(), path, READING);
-                    return stored.filter(copy -> isKept(copy, own, seen)).isPresent()
+                    return stored.filter(copy -> isKept(copy, own, seen) || isServedOn(host.address(), copy, seen))
+                                    .isPresent()
                             ? Stream.empty()
                             : Stream.of(new AsideCopy(
                                     host.address(),
@@ -72,6 +73,16 @@ public record StoredData(ClusterReader cluster, Clock clock) {
                                 && used.newest().equals(copy.newest()))
                         .isPresent()
                 || compared(copy, seen).shared() == Shared.YES;
+    }
+
+    /// In a split there is no one cluster to ask, but the host's own side may have the copy's last write.
+    private boolean isServedOn(Address host, DatabaseEnd copy, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Blind
+                && seen.answered().stream()
+                        .filter(view -> view.endpoint().address().equals(host) && isCurrent(view))
+                        .anyMatch(view -> copy.newest()
+                                .filter(newest -> cluster.etcd().has(newest, view.endpoint(), DEADLINE) == Shared.YES)
+                                .isPresent());
     }
 
     /// Adds the stored data of one host to the look.

@@ -28,5 +28,8 @@ public enum Detail {
     /// and reads the databases if an upgrade depends on them.
     RESTART,
     /// CAUSES for every member, a first sample of each one's metrics, and KEY_HISTORY.
-    VITALS
+    VITALS,
+
+    /// For planning: the hashes of the healthy voters, also while another voter is down.
+    HASHES_IF_DEGRADED
 }

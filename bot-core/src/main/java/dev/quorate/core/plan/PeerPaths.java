@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,11 +70,19 @@ public final class PeerPaths {
 
     /// `newcomers` are the peer URLs of those that need both directions.
     public static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, ClusterState seen) {
+        return of(starts, newcomers, Map.of(), seen);
+    }
+
+    /// `moving` has the peer URLs that the plan gives to members. Nobody may listen at their listed ones.
+    static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, Map<MemberId, Url> moving, ClusterState seen) {
         var peers = new LinkedHashMap<Url, Peer>();
         starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), peer(start.peerUrl(), start.host(), seen)));
         var started = List.copyOf(peers.values());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             health.healthyVoters().stream()
+                    .map(voter -> Optional.ofNullable(moving.get(voter.id()))
+                            .map(url -> new Member(voter.id(), voter.name(), List.of(url), voter.clientUrls(), false))
+                            .orElse(voter))
                     .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
                     .forEach(voter -> peers.put(voter.peerUrls().getFirst(), peer(voter, seen)));
         }

@@ -123,7 +123,7 @@ public record Plan(
     /// Returns the hosts of each side, if the plan rebuilds a split cluster from one of them. Empty for any other plan.
     public List<List<Address>> sides() {
         return steps.stream()
-                .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide(_, var sides)
+                .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide(_, var sides, _)
                         ? sides.stream()
                         : Stream.empty())
                 .toList();

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartRequest.Kind;
+import dev.quorate.core.cluster.Version;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,17 +56,22 @@ public record PlannedStarts(Plan plan) {
         if (plan.risk() != Risk.DISASTER || isAlone(before(number))) {
             return forward;
         }
+        if (!plan.sides().isEmpty()) {
+            var own = plan.sides().stream()
+                    .filter(side -> side.contains(forward.host()))
+                    .flatMap(List::stream)
+                    .toList();
+            var others = plan.sides().stream()
+                    .flatMap(List::stream)
+                    .filter(host -> !own.contains(host))
+                    .collect(Collectors.toSet());
+            return forward.undoingRecovery(Optional.empty(), others);
+        }
         // A majority that served when the plan was made is put back as it was, without the copy that it lacked then.
         var served = ClusterId.parse(plan.fingerprint().facts().getOrDefault("cluster", ""));
-        return new StartRequest(
-                forward.host(),
-                Kind.UNDO_RECOVERY,
+        return forward.undoingRecovery(
                 served.or(() -> forward.cluster().filter(_ -> !plan.makesItAnew())),
-                forward.voters(),
-                served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of(),
-                forward.fullAt(),
-                Optional.empty(),
-                forward.pending());
+                served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of());
     }
 
     private StartRequest request(int number, Action action, StartRequest.Pending pending) {
@@ -86,8 +92,11 @@ public record PlannedStarts(Plan plan) {
                 voters,
                 givenUp(done, kind),
                 fullAt(done),
-                backup(done).filter(_ -> kind == Kind.ALONE),
-                pending);
+                backup(done, host).filter(_ -> kind == Kind.ALONE),
+                pending,
+                new StartRequest.ApprovedVersion(
+                        Version.parse(plan.versions()),
+                        plan.remarks().stream().anyMatch(remark -> remark.startsWith(Plan.UNKNOWN_VERSION))));
     }
 
     private Kind kind(int number, Action action, Arithmetic members) {
@@ -125,10 +134,12 @@ public record PlannedStarts(Plan plan) {
     }
 
     /// A lone start gives up the old data of all others, until each has joined again. The plan that stops a majority
-    /// with less data gives up theirs in advance.
+    /// with less data, or the other sides of a split, gives up theirs in advance.
     private Set<Address> givenUp(List<Step> done, Kind kind) {
         var hosts = new HashSet<Address>();
-        if (isAlone(done) || (kind == Kind.ALONE && plan.start().quorum().holds())) {
+        if (isAlone(done)
+                || (kind == Kind.ALONE
+                        && (plan.start().quorum().holds() || !plan.sides().isEmpty()))) {
             plan.fingerprint().hosts().forEach(hosts::add);
             plan.survivor().ifPresent(hosts::remove);
             done.stream()
@@ -139,9 +150,10 @@ public record PlannedStarts(Plan plan) {
         return hosts;
     }
 
-    private static Optional<String> backup(List<Step> done) {
+    private static Optional<String> backup(List<Step> done, Address host) {
         return done.stream()
                 .flatMap(step -> step.action().as(Action.CopyData.class).stream())
+                .filter(copy -> copy.host().equals(host))
                 .map(copy -> copy.dataDirectory() + "/member." + copy.suffix())
                 .findFirst();
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -264,7 +265,10 @@ public sealed interface RecoveryCheck extends Check {
 
     /// No host on the same side of a split holds more than this one. People have chosen to give up the other sides,
     /// however far their data goes. Checked while etcd is fenced everywhere.
-    record FurthestOfSide(Address host, List<List<Address>> sides) implements RecoveryCheck {
+    ///
+    /// - `knownAs`: the id that the bot expected before, which the kept side's id takes over from
+    record FurthestOfSide(Address host, List<List<Address>> sides, Optional<ClusterId> knownAs)
+            implements RecoveryCheck {
         public FurthestOfSide {
             sides = sides.stream().map(List::copyOf).toList();
         }

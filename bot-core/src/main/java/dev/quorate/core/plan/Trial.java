@@ -39,7 +39,12 @@ public final class Trial {
                 .toList();
         starts = needs(Need.Startable.class).toList();
         paths = PeerPaths.of(
-                starts, needs(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()), seen);
+                starts,
+                needs(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()),
+                plan.actions(Action.UpdatePeerUrl.class)
+                        .collect(Collectors.toMap(
+                                Action.UpdatePeerUrl::member, Action.UpdatePeerUrl::peerUrl, (_, later) -> later)),
+                seen);
     }
 
     private <T extends Need> Stream<T> needs(Class<T> kind) {

@@ -12,12 +12,16 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One `member` directory: whose it is, and all that this member knows of its cluster. Every entry of its log is
@@ -177,16 +181,26 @@ final class SimulatedData {
 
     /// Returns what reading the database file would show. The log of restored data does not have the last write.
     DatabaseEnd database() {
+        // The data may have been written by any patch release of its minor version.
+        var losesPromotions = clusterVersion
+                .filter(line -> line.sameMinor(new Version(3, 5, 0)))
+                .isPresent();
         var last = Optional.of(newest).filter(change -> change.revision > 1);
-        return new DatabaseEnd(revision, index, last.map(SimulatedChange::stored))
+        var file = new DatabaseEnd(revision, index, last.map(SimulatedChange::stored))
                 .withMembers(members.stream()
                         .map(one -> new StoredMembers.One(
                                 one.id(),
-                                one.learner(),
+                                one.learner() || (losesPromotions && promoted.contains(one.id())),
                                 one.peerUrls().getFirst().toString()))
                         .toList())
                 .alarmed(alarms)
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
+        return StoredMembership.correctedBy(
+                new StoredMembership.ConfState(ids(Member::voter), ids(Member::learner)), file);
+    }
+
+    private Set<MemberId> ids(Predicate<Member> role) {
+        return members.stream().filter(role).map(Member::id).collect(Collectors.toSet());
     }
 }

@@ -114,16 +114,19 @@ public final class Drift {
     /// Returns the unexplained differences that forbid an undo: another cluster, other members, another
     /// machine. A reboot or the death of another voter does not forbid removing our own learner, and the guard
     /// checks each such step. Without a quorum nobody reports the members, and the voter that we stopped may be
-    /// the missing one. Nor does a quorum forbid it that has come back during a recovery.
+    /// the missing one. Nor does a quorum forbid it that has come back during a recovery, or the sides of a split
+    /// that the undo starts again.
     public static List<Fingerprint.Difference> blockingUndo(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var touched = addresses(plan, begun);
         var isLost = isLost(now);
+        var mayBeSplit =
+                !plan.sides().isEmpty() && plan.steps().stream().limit(begun).noneMatch(Step::pointOfNoReturn);
         var isBack =
                 isLost(baseline) && plan.clusterId().hex().equals(now.facts().get("cluster"));
         return unexplained(plan, begun, baseline, now).stream()
                 .filter(difference -> switch (difference.kind()) {
-                    case "cluster", "member" -> !isLost && !isBack;
+                    case "cluster", "member" -> !isLost && !isBack && !mayBeSplit;
                     case "machine" ->
                         touched.contains(difference.subject())
                                 && !isUnreached(difference.is())
@@ -217,7 +220,7 @@ public final class Drift {
     private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var isMeant = plan.makesItAnew()
                 ? !isLost(plan.fingerprint()) && (isLost(now) || isSameCluster(plan.fingerprint(), now))
-                : !isLost(baseline)
+                : (!isLost(baseline) || !plan.sides().isEmpty())
                         && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return isMeant
                 && effects(plan, begun)

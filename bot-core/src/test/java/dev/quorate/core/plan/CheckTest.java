@@ -352,14 +352,18 @@ class CheckTest {
                 row(
                         "only another side has more",
                         new RecoveryCheck.FurthestOfSide(
-                                Scene.address(1), List.of(List.of(Scene.address(1)), List.of(Scene.address(2)))),
+                                Scene.address(1),
+                                List.of(List.of(Scene.address(1)), List.of(Scene.address(2))),
+                                Optional.empty()),
                         both(298, 10),
                         "holds",
                         "its side"),
                 row(
                         "its own side has more",
                         new RecoveryCheck.FurthestOfSide(
-                                Scene.address(1), List.of(List.of(Scene.address(1), Scene.address(2)))),
+                                Scene.address(1),
+                                List.of(List.of(Scene.address(1), Scene.address(2))),
+                                Optional.empty()),
                         both(298, 10),
                         "never",
                         "holds more"),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The machines of a simulated cluster, for a test that plays faults on disks and networks and must know what is
 /// really there. Writes are known by their numbers. Not for use by several threads at once.
@@ -94,6 +95,17 @@ public final class SimulatedMachines {
         host.data = Optional.empty();
         host.aside.clear();
         host.entries.clear();
+    }
+
+    /// The host loses its data, and founds a cluster of one to which clients write so many keys.
+    public void foundAlone(int number, int keys) {
+        cluster.kill(number);
+        var host = world.host(number);
+        var data = SimulatedData.found("alone", "default=" + host.peerUrl(), "default", clock.now())
+                .orElseThrow();
+        IntStream.range(0, keys).forEach(_ -> data.append(world.raft.nextNumber(), clock.now()));
+        host.data = Optional.of(data);
+        cluster.revive(number);
     }
 
     /// Changes the settings for the next start.

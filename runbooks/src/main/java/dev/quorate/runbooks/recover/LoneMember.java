@@ -42,7 +42,9 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 .filter(DatabaseEnd::reproducible)
                 .isPresent();
         return cluster.generation() == Generation.V3
-                && (!isReproducible || chosen.place().unit().container().isPresent());
+                && (!isReproducible
+                        || chosen.isLearner(cluster.seen())
+                        || chosen.place().unit().container().isPresent());
     }
 
     /// If so, the step that commits the log verifies again that no snapshot is needed.
@@ -56,13 +58,15 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
 
     /// In the old cluster these entries might not be committed, so the undo restores the copy.
     Step commitLog() {
+        var isLearner = chosen.isLearner(cluster.seen());
+        Check committed = reliesOnItsLog() ? new RecoveryCheck.Reproducible(at()) : new DataCheck.LogCommitted(at());
         return new Step(
-                "Mark the whole log on " + at() + " as committed",
+                "Mark the whole log on " + at() + " as committed" + (isLearner ? ", and promote it there" : ""),
                 Risk.DISASTER,
                 at().value(),
                 copied(),
                 new Action.CommitLog(at(), place().data()),
-                reliesOnItsLog() ? new RecoveryCheck.Reproducible(at()) : new DataCheck.LogCommitted(at()),
+                isLearner ? new RecoveryCheck.SelfPromoted(member(), at()) : committed,
                 putCopyBack("restore the backup on " + at()),
                 120);
     }

@@ -42,8 +42,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
-        if (chosen.isLearner(cluster.seen()) || chosen.wasRemoved(cluster.seen())) {
-            return new LoneLearner(ask, cluster, refusals, chosen).plan(stopping());
+        if (!chosen.canStartAlone(cluster.seen())) {
+            return new DatabaseRestore(ask, cluster, refusals, chosen).plan(stopping());
         }
         return room().<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Overrides.standingAlone(
@@ -109,7 +109,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     new HostCheck.Fenced(at(), chosen.place().unit().name()),
                     Risk.DISASTER));
         }
-        if (commitsLog() || lone.reliesOnItsLog()) {
+        if (commitsLog() || lone.reliesOnItsLog() || chosen.isLearner(cluster.seen())) {
             steps.add(lone.commitLog());
         }
         steps.addAll(lone.start());
@@ -141,14 +141,21 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 version().toString(),
                 cluster.seen().at(),
                 Fingerprint.of(cluster.seen()),
-                cluster.arithmetic(),
+                cluster.arithmeticWith(chosen),
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
     }
 
     private List<Step> stopping() {
-        return StaleMajority.by(ask, cluster).map(this::givingUp).orElseGet(this::stoppingAll);
+        return keptSide()
+                .map(side -> side.stopping(ask, chosen, founders()))
+                .or(() -> StaleMajority.by(ask, cluster).map(this::givingUp))
+                .orElseGet(this::stoppingAll);
+    }
+
+    private Optional<KeptSide> keptSide() {
+        return KeptSide.of(cluster, at());
     }
 
     private List<Step> stoppingAll() {
@@ -233,12 +240,16 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// Returns the hosts that could form a second majority if they rebooted during the run, because a reboot lifts the
     /// mask. With their old logs they are the old cluster; with empty disks they bootstrap one under the old ids.
+    /// In a split, one host may be a whole cluster.
     private List<EtcdHost> founders() {
         var found = others().stream()
                 .filter(place -> place.unit().startsAtBoot())
                 .filter(place -> hasLog(place) || canFound(place.unit()))
                 .toList();
-        return 2 * found.size() > cluster.arithmetic().seats().size() ? found : List.of();
+        return cluster.isSplit()
+                        || 2 * found.size() > cluster.arithmetic().seats().size()
+                ? found
+                : List.of();
     }
 
     private static boolean hasLog(EtcdHost place) {
@@ -258,11 +269,22 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var remarks = new ArrayList<String>();
 
         remarks.add("Writes that never reached " + at() + " will be lost. " + discarded());
-        remarks.add("Survivors, most data first: "
-                + String.join(
-                        "; ", cluster.survivors().stream().map(Survivor::line).toList()) + ".");
+        remarks.addAll(keptSide()
+                .map(KeptSide::remarks)
+                .orElseGet(() -> List.of("Survivors, most data first: "
+                        + String.join(
+                                "; ",
+                                cluster.survivors().stream().map(Survivor::line).toList()) + ".")));
+        if (chosen.isLearner(cluster.seen())) {
+            remarks.add(at() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
+        }
+        if (cluster.hasOutdatedPeerUrls()) {
+            remarks.add(
+                    "The member list has old peer URLs, so the members cannot find each other. Afterwards it has those"
+                            + " of their settings.");
+        }
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
-        if (StaleMajority.by(ask, cluster).isEmpty()) {
+        if (StaleMajority.by(ask, cluster).isEmpty() && !cluster.isSplit()) {
             remarks.addAll(otherHistories());
         }
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
@@ -276,7 +298,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         cluster.bare()
                 .forEach(address -> remarks.add(
                         address + " has no etcd unit, so it does not come back. I could not compare its data."));
-        Forecast.of(cluster.arithmetic(), steps)
+        Forecast.of(cluster.arithmeticWith(chosen), steps)
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));
         if (isOld()) {
@@ -335,7 +357,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// keeps.
     private Optional<String> jointStartWarning() {
         var whole = cluster.survivors().stream().filter(one -> !one.crashes()).count();
-        return whole > 1 && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
+        return whole > 1 && !cluster.isSplit() && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
                 ? Optional.of(
                         "WARNING: " + whole + " hosts have intact data. If the cluster had at most " + (2 * whole - 1)
                                 + " voters, remove former members from `endpoints` and ask again. Then I start these"

@@ -14,7 +14,9 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Target;
@@ -101,14 +103,24 @@ public record LostCluster(ClusterState seen) {
     }
 
     /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an id
-    /// that gives way to another are left out.
+    /// that gives way to another are left out. In a split, people decide that.
     List<Survivor> survivors() {
         var all = holders();
-        return all.stream()
-                .filter(one -> all.stream()
-                        .noneMatch(other ->
-                                givesWay(one.log().cluster(), other.log().cluster(), all)))
-                .toList();
+        return isSplit()
+                ? all
+                : all.stream()
+                        .filter(one -> all.stream()
+                                .noneMatch(other -> givesWay(
+                                        one.log().cluster(), other.log().cluster(), all)))
+                        .toList();
+    }
+
+    boolean isSplit() {
+        return Split.in(seen).isPresent();
+    }
+
+    boolean hasOutdatedPeerUrls() {
+        return !Whereabouts.ofAllMoved(seen).isEmpty();
     }
 
     private boolean givesWay(ClusterId id, ClusterId rival, List<Survivor> all) {
@@ -219,9 +231,11 @@ public record LostCluster(ClusterState seen) {
         return 2 * votes > seats.size();
     }
 
-    /// Returns the voters of the last member list that is known, or none.
+    /// Returns the voters of the last member list that is known, or none. Several clusters have no common list.
     List<Member> voters() {
-        return seen.lastMemberList().stream().filter(Member::voter).toList();
+        return isSplit() && !(seen.health() instanceof ClusterHealth.Clear)
+                ? List.of()
+                : seen.lastMemberList().stream().filter(Member::voter).toList();
     }
 
     /// Returns the peer URL that the settings advertise, even if it uses a name: certificates may allow nothing else.
@@ -244,6 +258,17 @@ public record LostCluster(ClusterState seen) {
                                 .map(this::seat)
                                 .toList()
                         : voters().stream().map(this::seat).toList());
+    }
+
+    /// Also gives a seat to a survivor that has no vote yet.
+    Arithmetic arithmeticWith(Survivor chosen) {
+        var voters = arithmetic();
+        var url = peerUrl(chosen.place());
+        var learner = new Arithmetic.Seat(chosen.log().member(), url, url.host(), false, false);
+        return voters.seats().stream().anyMatch(seat -> seat.peerUrl().equals(url))
+                ? voters
+                : new Arithmetic(Stream.concat(voters.seats().stream(), Stream.of(learner))
+                        .toList());
     }
 
     /// Decides from the member's own database, the only source while all members are down.
@@ -270,7 +295,10 @@ public record LostCluster(ClusterState seen) {
                 .map(HostView.WalIdentity::member);
         var url = place.map(this::peerUrl)
                 .orElseGet(() -> new Url(seen.endpoints().getFirst().endpoint().scheme(), address.value(), PEER_PORT));
-        return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), url, address.value(), true, false);
+        var serves = seen.answered().stream()
+                .anyMatch(view ->
+                        view.endpoint().address().equals(address) && view.reading() instanceof EndpointView.Current);
+        return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), url, address.value(), true, serves);
     }
 
     /// The versions of the members that answer, and of what is installed on the hosts.

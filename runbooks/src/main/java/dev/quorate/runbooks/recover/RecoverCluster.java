@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /// Recovers a cluster that has lost its quorum. Source: `etcd disaster recovery on CoreOS Container Linux`. If a
 /// majority still has its data and was only stopped, all members are started together, which loses nothing. Otherwise
-/// X becomes a one-member cluster and the others rejoin it.
+/// X becomes a one-member cluster and the others rejoin it. That also ends a split, where X names the side to keep.
 public final class RecoverCluster implements Runbook {
     @Override
     public String name() {
@@ -47,7 +47,7 @@ public final class RecoverCluster implements Runbook {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.HASHES);
+        return Set.of(Detail.HASHES, Detail.HASHES_IF_DEGRADED);
     }
 
     @Override
@@ -57,17 +57,16 @@ public final class RecoverCluster implements Runbook {
 
     private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
-        return switch (seen.health()) {
-            case ClusterHealth.Blind _ -> refusals.unclear(seen);
-            case ClusterHealth.Clear health ->
-                new Leftovers(ask, seen)
-                        .plan(new LostCluster(seen).named(ask.target("X")), Arithmetic.of(health))
-                        .or(() -> StaleMajority.by(ask, new LostCluster(seen))
-                                .map(_ -> planFor(ask, new LostCluster(seen), refusals)))
-                        .orElseGet(() -> healthy(ask, new LostCluster(seen), health, refusals));
-            case ClusterHealth.NoQuorum _ ->
-                new LostCluster(seen).leftovers(ask).orElseGet(() -> planFor(ask, new LostCluster(seen), refusals));
-        };
+        var cluster = new LostCluster(seen);
+        if (seen.health() instanceof ClusterHealth.NoQuorum || cluster.isSplit()) {
+            return cluster.leftovers(ask).orElseGet(() -> planFor(ask, cluster, refusals));
+        }
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? new Leftovers(ask, seen)
+                        .plan(cluster.named(ask.target("X")), Arithmetic.of(health))
+                        .or(() -> StaleMajority.by(ask, cluster).map(_ -> planFor(ask, cluster, refusals)))
+                        .orElseGet(() -> healthy(ask, cluster, health, refusals))
+                : refusals.unclear(seen);
     }
 
     private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
@@ -162,6 +161,15 @@ public final class RecoverCluster implements Runbook {
             return refusals.unclear(cluster.seen());
         }
 
+        if (cluster.isSplit()) {
+            return KeptSide.of(cluster, named.getFirst())
+                    .map(side -> side.refusal(refusals)
+                            .<Planned>map(refusal -> refusal)
+                            .orElseGet(() -> unlessBehind(
+                                    side.stoppedAllies(),
+                                    new LoneStart(ask, cluster, refusals, side.source(chosen.get())))))
+                    .orElseGet(() -> refusals.unclear(cluster.seen()));
+        }
         var stale = StaleMajority.by(ask, cluster);
         if (stale.isPresent()) {
             return unlessBehind(stale.get().allies(cluster), new LoneStart(ask, cluster, refusals, chosen.get()));
@@ -171,6 +179,7 @@ public final class RecoverCluster implements Runbook {
                 .filter(one -> !Obstacles.isRejectedByPeer(one.place().address(), cluster.seen()))
                 .toList();
         if (!cluster.isMajority(whole)
+                || cluster.hasOutdatedPeerUrls()
                 || cluster.isOutvoted(survivors)
                 || whole.stream().anyMatch(one -> whole.stream().anyMatch(one::hasBegunAfter))) {
             return alone(ask, cluster, refusals, chosen.get());

@@ -26,8 +26,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .or(this::unknownAge)
                 .or(this::units)
                 .or(this::parked)
-                .or(this::severalClusters)
-                .or(this::duplicateMembers);
+                .or(() ->
+                        cluster.isSplit() ? Optional.empty() : severalClusters().or(this::duplicateMembers));
     }
 
     /// An old peer that comes back talks to the new cluster, because the id stays the same. Two are the old majority.

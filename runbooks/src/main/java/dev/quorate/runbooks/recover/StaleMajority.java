@@ -14,7 +14,7 @@ import java.util.Optional;
 record StaleMajority(Survivor chosen, Copies copies) {
     /// Returns empty if the cluster has all of the named member's data, or if that is unknown.
     static Optional<StaleMajority> by(Ask ask, LostCluster cluster) {
-        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health)) {
+        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health) || cluster.isSplit()) {
             return Optional.empty();
         }
         var named = cluster.named(ask.target("X"));

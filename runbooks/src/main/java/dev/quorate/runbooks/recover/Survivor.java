@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -44,7 +45,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
         return copy.map(Copy::extent);
     }
 
-    /// Whether the member is a learner according to its own answer or database, or to the current member list.
+    /// Whether the member is a learner according to its own answer or stored list, or to the current member list.
     boolean isLearner(ClusterState seen) {
         return database()
                         .filter(stored -> stored.learners().contains(log.member()))
@@ -57,9 +58,9 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     }
 
     /// Whether a member list that is not behind its data lacks it. Its id never starts again. The list of a quorum is
-    /// of another history here, so its own counts.
+    /// of another history here, and so is that of another side of a split. Then its own counts.
     boolean wasRemoved(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear
+        return seen.health() instanceof ClusterHealth.Clear || Split.in(seen).isPresent()
                 ? database()
                         .map(DatabaseEnd::members)
                         .filter(own -> !own.isEmpty()
@@ -68,6 +69,16 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
                 : new StartSafety(seen, StartRequest.toRejoin(place.address(), seen))
                         .defect()
                         .equals(Optional.of(StartSafety.Defect.REMOVED));
+    }
+
+    /// A learner can once its log has an entry that promotes it, and nothing can be appended to a damaged log.
+    boolean canStartAlone(ClusterState seen) {
+        var isDamaged = place.host()
+                .facts()
+                .data()
+                .filter(HostView.DataDirectory::damaged)
+                .isPresent();
+        return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
     String line() {

@@ -29,10 +29,10 @@ record UnappliedLog(long applied, long committed, long uncommitted) {
         return committed == 0 && uncommitted == 0;
     }
 
-    /// For people: `up to 3 committed writes and 1 unconfirmed write after log index 310`.
+    /// For people: `up to 3 committed writes and 1 possibly acknowledged write after log index 310`.
     String words() {
         return "up to "
-                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "unconfirmed"))
+                + Stream.concat(counted(committed, "committed"), counted(uncommitted, "possibly acknowledged"))
                         .collect(Collectors.joining(" and "))
                 + " after log index " + applied;
     }

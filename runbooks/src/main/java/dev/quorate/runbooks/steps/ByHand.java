@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
@@ -130,7 +131,7 @@ public final class ByHand {
             return refusals.no("There is no member at " + word + ".", "Name one of " + hosts(seats) + ".");
         }
         var from = named.get().host();
-        return behind(named.get()).orElseGet(() -> {
+        return behind(named.get()).filter(_ -> Split.in(seen).isEmpty()).orElseGet(() -> {
             recover(from, seats);
             return commands(
                     "Writes that never reached " + from
@@ -156,9 +157,14 @@ public final class ByHand {
                                 "Ask " + BotCommand.recover(best.endpoint().address()) + ".")));
     }
 
-    private void recover(Address from, List<Seat> seats) {
-        var copy = "$DATA/member." + Stamp.suffix(seen) + "-copy";
-        var alone = Bootstrap.alone(true);
+    /// In a split, people have chosen the side, and the others' revisions do not matter.
+    private void stopAll(Address from, List<Seat> seats) {
+        if (Split.in(seen).isPresent()) {
+            seats.stream()
+                    .filter(seat -> !seat.host().equals(from))
+                    .forEach(seat -> on(seat.host(), HandCommands.aside(Stamp.suffix(seen))));
+            return;
+        }
         lines.add("If most members still have their data, repair the network or start them, and stop here");
         lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION
                 + "`. A host that you cannot reach must be off and stay off");
@@ -170,6 +176,12 @@ public final class ByHand {
                         .map(most -> ". I have seen revision " + most
                                 + "; if no host gets there, look for member.* in $DATA and for snapshots first")
                         .orElse(""));
+    }
+
+    private void recover(Address from, List<Seat> seats) {
+        var copy = "$DATA/member." + Stamp.suffix(seen) + "-copy";
+        var alone = Bootstrap.alone(true);
+        stopAll(from, seats);
         on(from, "down && cp -aT $DATA/member " + copy + ".part && mv -T " + copy + ".part " + copy);
         var copied = "ls " + copy + "/snap/db && ";
         either(

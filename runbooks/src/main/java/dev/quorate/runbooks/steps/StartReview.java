@@ -9,6 +9,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PlannedStarts;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
@@ -29,15 +30,40 @@ public record StartReview(ClusterState seen, Plan plan) {
     }
 
     Planned planned() {
+        var refusals = new Refusals("I did not plan to " + plan.title() + ".");
         return objection()
-                .<Planned>map(new Refusals("I did not plan to " + plan.title() + ".")::forStart)
-                .orElseGet(() -> plan.finishesUpgrade()
-                        ? plan
-                        : starts().flatMap(number -> forecast(number) instanceof StartVerdict.Final last
-                                        ? Stream.of(announcing(number, last))
-                                        : Stream.empty())
-                                .findFirst()
-                                .orElse(plan));
+                .<Planned>map(refusals::forStart)
+                .orElseGet(() -> new StartReview(seen, warningOfUnknownVersion()).withFinalStart(refusals));
+    }
+
+    /// The warning is added where it is all that the gate lacks.
+    private Plan warningOfUnknownVersion() {
+        return starts().flatMap(number -> forecast(number) instanceof StartVerdict.Unknown(var why, _)
+                        ? Stream.of(plan.remarking(List.of(Plan.UNKNOWN_VERSION + why)))
+                                .filter(warned ->
+                                        new StartReview(seen, warned).forecast(number) instanceof StartVerdict.Safe)
+                        : Stream.empty())
+                .findFirst()
+                .orElse(plan);
+    }
+
+    /// A plan that stops a serving cluster to change its data must be able to start it again, and no undo ends an
+    /// upgrade.
+    private Planned withFinalStart(Refusals refusals) {
+        var needsWayBack = (plan.makesItAnew() || !plan.sides().isEmpty())
+                && plan.start().quorum().holds();
+        return starts().filter(_ -> !plan.finishesUpgrade())
+                .<Planned>flatMap(number -> forecast(number) instanceof StartVerdict.Final last
+                        ? Stream.of(needsWayBack ? withoutWayBack(last, refusals) : announcing(number, last))
+                        : Stream.empty())
+                .findFirst()
+                .orElse(plan);
+    }
+
+    private static Refusal withoutWayBack(StartVerdict.Final last, Refusals refusals) {
+        return refusals.no(
+                last.why() + " So `abort` could not start the present cluster as it is.",
+                last.instead() + " Then ask again.");
     }
 
     /// A recovery has its own backup and its own point of no return. Any other plan gets both.

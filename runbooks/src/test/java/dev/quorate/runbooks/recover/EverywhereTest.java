@@ -158,11 +158,11 @@ class EverywhereTest {
                         .text())
                 .contains(both);
         var plan = recovering(scene, 4);
-        assertThat(plan.founders()).containsExactly(Scene.address(4));
-        assertThat(plan.actions(Action.StartAlone.class)).isEmpty();
-        assertThat(plan.actions(Action.SetAside.class)).hasSize(4);
+        assertThat(plan.actions(Action.StartAlone.class).map(Action.StartAlone::host))
+                .containsExactly(Scene.address(4));
+        assertThat(plan.actions(Action.SetAside.class)).hasSize(3);
         assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: " + both));
-        assertThat(plan.forecast().last().voters()).isEqualTo(1);
+        assertThat(plan.forecast().last().voters()).isEqualTo(4);
     }
 
     /// No member answers, so only the databases show that the learner has no vote.

@@ -6,10 +6,13 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.engine.Lineages;
+import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
@@ -21,14 +24,13 @@ import dev.quorate.runbooks.stage.SceneFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// The recovery of a cluster whose last data is a learner's.
-class LoneLearnerTest {
+/// The recovery of a cluster whose last data is a learner's, or a removed member's.
+class SurvivorWithoutVoteTest {
     private static final String ASK = "recover cluster from 10.0.1.2 lost 10.0.1.1";
 
-    /// The learner's database is at revision 298 and index 310. The third host is empty.
+    /// The removed member's database is at revision 298 and index 310. The third host is empty.
     private static Scene scene(LogEnd end, long lastWrite) {
         var scene = new SceneFactory(Flavor.ETCD2, "http", "3.6.17").stopped(3);
         return RecoverPlansTest.gone(scene, 1)
@@ -39,8 +41,30 @@ class LoneLearnerTest {
 
     private static void holds(SceneHost host, LogEnd end, long lastWrite) {
         host.end = Optional.of(end);
-        host.database = Optional.of(
-                new DatabaseEnd(298, 310).with(Set.of(Scene.id(2))).logged(Optional.of(new LogEntry(2, lastWrite, 0))));
+        host.database = Optional.of(new DatabaseEnd(298, 310)
+                .withMembers(List.of(entry(1, false), entry(3, false)))
+                .logged(Optional.of(new LogEntry(2, lastWrite, 0))));
+    }
+
+    private static StoredMembers.One entry(int number, boolean learner) {
+        return new StoredMembers.One(
+                Scene.id(number), learner, Scene.peer(number).toString());
+    }
+
+    @Test
+    void a_learner_promotes_itself_and_keeps_its_whole_log() {
+        var plan = plan(scene(end(315, 314), 313)
+                .host(
+                        2,
+                        host -> host.database = host.database.map(
+                                stored -> stored.withMembers(List.of(entry(1, false), entry(2, true))))));
+
+        assertThat(plan.clusterId()).isEqualTo(Scene.CLUSTER);
+        assertThat(plan.steps())
+                .map(Step::after)
+                .contains(new RecoveryCheck.SelfPromoted(Scene.id(2), Scene.address(2)));
+        assertThat(plan.forecast().last().healthy()).isEqualTo(2);
+        assertThat(PlanText.card(plan)).doesNotContain("lost too");
     }
 
     private static LogEnd end(long index, long commit) {
@@ -53,10 +77,10 @@ class LoneLearnerTest {
 
     /// The two entries after the database's index write no keys.
     @Test
-    void its_database_becomes_a_new_cluster_of_one() {
+    void the_database_of_a_removed_member_becomes_a_new_cluster_of_one() {
         var plan = plan(scene(end(312, 312), 310));
 
-        Golden.matches("recover-learner", PlanText.of(plan));
+        Golden.matches("recover-removed", PlanText.of(plan));
         assertThat(plan.clusterId()).isNotEqualTo(Scene.CLUSTER);
         assertThat(PlanText.card(plan).lines().skip(1))
                 .startsWith("Data loss  Writes that never reached 10.0.1.2 will be lost. That includes acknowledged"
@@ -68,7 +92,7 @@ class LoneLearnerTest {
         assertThat(PlanText.card(plan(scene(end(315, 314), 313))))
                 .contains(
                         "The last writes in its own log may be lost too.",
-                        "It lacks up to 3 committed writes and 1 unconfirmed write after log index 310")
+                        "It lacks up to 3 committed writes and 1 possibly acknowledged write after log index 310")
                 .doesNotContain("are kept");
     }
 
@@ -130,22 +154,30 @@ class LoneLearnerTest {
     }
 
     @Test
-    void the_cluster_goes_on_under_a_new_id_and_the_diagnosis_brings_the_others_back() throws InterruptedException {
+    void the_learner_goes_on_under_the_same_id_and_the_other_host_joins() throws InterruptedException {
         try (var bot = interrupted()) {
             var before = revisionOnDisk(bot);
 
-            assertThat(runs(bot, ASK))
-                    .startsWith("done: ")
-                    .contains("at 10.0.1.3`", "these hosts: 10.0.1.2, 10.0.1.3.");
-            bot.dieAndReturn();
+            assertThat(runs(bot, ASK)).startsWith("done: ");
 
-            assertThat(status(bot, 2).clusterId()).isNotEqualTo(bot.pinned.orElseThrow());
-            assertThat(status(bot, 2).revision()).isGreaterThan(before);
-            assertThat(new Lineages(bot.journal).of(bot.watched().inventory()).heldDown())
-                    .contains(Scene.address(3))
-                    .doesNotContain(Scene.address(2));
-            assertThat(bot.answer("bob", "diagnose")).containsPattern("add member \\S+ at 10.0.1.3");
-            assertThat(runs(bot, "add member node3 at 10.0.1.3")).startsWith("done: ");
+            assertThat(status(bot, 2).clusterId()).isEqualTo(bot.pinned.orElseThrow());
+            assertThat(status(bot, 2).revision()).isGreaterThanOrEqualTo(before);
+            assertThat(bot.cluster.members()).hasSize(2).allMatch(Member::voter);
+        }
+    }
+
+    @Test
+    void a_promoted_member_votes_although_its_database_says_learner() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.5.16")) {
+            bot.cluster.wipe(2);
+            assertThat(runs(bot, "replace member 10.0.1.2")).startsWith("done: ");
+            bot.cluster.kill(2);
+            bot.cluster.kill(3);
+            bot.cluster.wipe(1);
+
+            assertThat(bot.answer("bob", "diagnose")).doesNotContain("cannot return by itself");
+            assertThat(runs(bot, "recover cluster from 10.0.1.2")).startsWith("done: ");
+            assertThat(bot.kinds()).doesNotContain("StartAlone");
         }
     }
 
@@ -154,7 +186,7 @@ class LoneLearnerTest {
         try (var bot = interrupted()) {
             var member = bot.cluster.memberOn(2);
             var revision = revisionOnDisk(bot);
-            bot.interceptor.before("RestoreData", () -> bot.stops("bob"));
+            bot.interceptor.before("CommitLog", () -> bot.stops("bob"));
             assertThat(runs(bot, ASK)).startsWith("stopped");
 
             assertThat(aborts(bot)).isEqualTo("aborted: All changes were undone.");

@@ -27,9 +27,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The recovery from a learner or a removed member. etcd does not start alone from the data of either, so its database
-/// is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped, for `add member`.
-record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+/// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
+/// so its database is restored like a snapshot, as a new cluster of one. The other hosts are left empty and stopped,
+/// for `add member`.
+record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
     /// `stopping`: the steps with which any recovery stops all members and compares their data.
     Planned plan(List<Step> stopping) {
         var anew = new NewCluster(
@@ -38,7 +39,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
                 List.of(chosen.place()),
                 source(),
                 Optional.of(chosen.log().cluster()));
-        return unread().or(this::voterKeepsMore)
+        return unread().or(this::memberKeepsMore)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> anew.plan(refusals, genesis -> plan(stopping, anew, genesis)));
     }
@@ -54,17 +55,18 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
                                 : "Delete nothing, and ask " + BotCommand.diagnose(at()) + "."));
     }
 
-    /// A voter that starts alone applies its whole log.
-    private Optional<Refusal> voterKeepsMore() {
+    /// A member that starts alone applies its whole log.
+    private Optional<Refusal> memberKeepsMore() {
         return UnappliedLog.of(chosen)
                 .filter(log -> !log.isEmpty())
                 .flatMap(log -> cluster.survivors().stream()
-                        .filter(one -> !one.isLearner(cluster.seen()) && !one.crashes())
+                        .filter(one -> one.canStartAlone(cluster.seen()) && !one.crashes())
                         .filter(one -> one.extent().isPresent() && !chosen.isAheadOf(one))
                         .findFirst()
                         .map(voter -> refusals.no(
                                 role() + ", so only its database can be used. That lacks " + log.words()
-                                        + ". The voter " + voter.place().address() + " has them, and would keep them.",
+                                        + ". The member on " + voter.place().address()
+                                        + " has them, and would keep them.",
                                 "Ask "
                                         + BotCommand.recover(voter.place().address())
                                                 .losing(lost()) + ".")));
@@ -89,7 +91,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
         var all = Stream.concat(Stream.of(chosen.place()), others().stream()).toList();
         var steps = new ArrayList<Step>();
         stopping.forEach(step -> steps.addAll(disablingEach(step)));
-        // The learner's data goes last, so that it comes back first.
+        // The chosen data goes last, so that it comes back first.
         all.reversed()
                 .forEach(place -> steps.add(HostSteps.setAside(place, Stamp.suffix(cluster.seen()), Risk.DISASTER)));
         steps.addAll(anew.start(genesis));
@@ -184,6 +186,7 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
     }
 
     private String role() {
-        return at() + (chosen.isLearner(cluster.seen()) ? " is a learner" : " has a removed member");
+        return at()
+                + (chosen.wasRemoved(cluster.seen()) ? " has a removed member" : " has a learner with a damaged log");
     }
 }

@@ -1,0 +1,239 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.EndpointView.Answered;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The hosts hold several versions of the data, and no majority says which one is the cluster's. Only people can
+/// choose. Either they are several clusters, or one whose voters disagree.
+///
+/// Equal ids prove nothing here. etcd computes them from the first peer URLs and the token, so all members that were
+/// founded with its defaults have the same.
+///
+/// - `sides`: the furthest first
+public record Split(List<Side> sides) {
+
+    /// Hosts with one version of the data.
+    ///
+    /// - `source`: the one to rebuild from. That is the leader where it is among them, because it has every write
+    /// - `answers`: of those that answer
+    public record Side(List<Address> hosts, Address source, Optional<Copy> copy, List<Answered> answers) {
+        public boolean serves() {
+            return answers.stream().anyMatch(Split::serves);
+        }
+
+        /// Whether no key was ever written there.
+        public boolean isEmpty() {
+            return copy.filter(Copy::isEmpty).isPresent();
+        }
+
+        /// The members that it lists; none unless it serves.
+        public List<Member> members() {
+            return answers.stream()
+                    .filter(Split::serves)
+                    .findFirst()
+                    .map(Split::listedBy)
+                    .orElse(List.of());
+        }
+
+        public String names() {
+            return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
+        }
+
+        /// For people: `10.0.1.1: 4 keys, revision 5, cluster cdf818194e3a8c32, serves clients`.
+        public String describe(ClusterState seen) {
+            var keys = answers.stream()
+                    .flatMap(view -> seen.exam().of(view.endpoint()).stream())
+                    .flatMap(vitals -> vitals.latest().flatMap(sample -> sample.of(Metric.KEYS)).stream())
+                    .findFirst()
+                    .map(count -> count + (count == 1 ? " key, " : " keys, "))
+                    .orElse("");
+            var data = copy.map(known -> (isEmpty()
+                                    ? "never written to"
+                                    : keys + "revision " + known.extent().revision())
+                            + known.cluster().map(id -> ", cluster " + id).orElse(""))
+                    .orElse("data that I could not read");
+            return names() + ": " + data
+                    + (serves() ? ", serves clients" : answers.isEmpty() ? ", is down" : ", has no quorum");
+        }
+    }
+
+    public static Optional<Split> in(ClusterState seen) {
+        var groups = switch (seen.health()) {
+            case ClusterHealth.Blind _ -> isDenied(seen) ? List.<Side>of() : byCluster(seen);
+            case ClusterHealth.Clear health -> byData(seen, health);
+            case ClusterHealth.NoQuorum _ -> stoppedAlone(seen);
+        };
+        return groups.size() < 2
+                ? Optional.empty()
+                : Optional.of(new Split(Copy.furthestFirst(withOtherLogs(groups, seen), Side::copy)));
+    }
+
+    public Optional<Side> sideOf(Address host) {
+        return sides.stream().filter(side -> side.hosts().contains(host)).findFirst();
+    }
+
+    /// The sides that are worth keeping: those with data, or all if none has any.
+    public List<Side> candidates() {
+        var written = sides.stream()
+                .filter(side -> side.copy().isPresent() && !side.isEmpty())
+                .toList();
+        return written.isEmpty() ? sides : written;
+    }
+
+    /// Whether two endpoints serve as the same member and are not the same server. One server may well have two
+    /// endpoints, but it has one member list, one term and one machine.
+    static boolean areDuplicates(Answered one, Answered other, ClusterState seen) {
+        return one.status().memberId().equals(other.status().memberId())
+                && !one.endpoint().equals(other.endpoint())
+                && (!listedBy(one).equals(listedBy(other))
+                        || one.status().term() != other.status().term()
+                        || Stream.of(one, other)
+                                        .flatMap(view -> machineOf(view, seen).stream())
+                                        .distinct()
+                                        .count()
+                                == 2);
+    }
+
+    /// Cloned machines may share their machine id, but not their boot id.
+    private static Optional<String> machineOf(Answered view, ClusterState seen) {
+        var host = view.endpoint().address();
+        return seen.facts(host)
+                .filter(_ -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                        && logOn(host, seen)
+                                .filter(log -> log.member().equals(view.status().memberId()))
+                                .isPresent())
+                .map(facts -> facts.machineId() + " " + facts.bootId());
+    }
+
+    private static boolean isDenied(ClusterState seen) {
+        return seen.endpoints().stream()
+                .anyMatch(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
+    }
+
+    private static List<Side> byCluster(ClusterState seen) {
+        var groups = new ArrayList<List<Answered>>();
+        seen.answered().stream()
+                .sorted(Comparator.comparing(view -> !serves(view)))
+                .forEach(view -> groups.stream()
+                        .filter(group -> isSameCluster(group.getFirst(), view, seen))
+                        .findFirst()
+                        .ifPresentOrElse(group -> group.add(view), () -> groups.add(new ArrayList<>(List.of(view)))));
+        return groups.stream().map(group -> side(group, List.of(), seen)).toList();
+    }
+
+    /// Members that serve belong together if they list the same members or follow the same leader. Either alone differs
+    /// for a moment in one cluster. One without a quorum belongs to a cluster that lists it.
+    private static boolean isSameCluster(Answered first, Answered other, ClusterState seen) {
+        if (!first.status().clusterId().equals(other.status().clusterId())) {
+            return false;
+        }
+        if (!serves(other)) {
+            return !serves(first) || ids(first).contains(other.status().memberId());
+        }
+        return !areDuplicates(first, other, seen)
+                && (first.status().leader().equals(other.status().leader())
+                        || ids(first).equals(ids(other)));
+    }
+
+    private static List<Side> byData(ClusterState seen, ClusterHealth.Clear health) {
+        return DataComparison.of(seen, health) instanceof DataComparison.Different different
+                        && different.majority().isEmpty()
+                ? different.groups().stream()
+                        .map(group -> side(
+                                group.members().stream()
+                                        .flatMap(member -> seen.answeringAs(member.id()).stream())
+                                        .toList(),
+                                List.of(),
+                                seen))
+                        .toList()
+                : List.of();
+    }
+
+    /// Without a quorum, a split shows only if every log is that of a cluster of one.
+    private static List<Side> stoppedAlone(ClusterState seen) {
+        var hosts = seen.addresses().stream()
+                .filter(host -> logOn(host, seen).isPresent() && !seen.looksRetired(host))
+                .toList();
+        var areAlone = hosts.stream()
+                .allMatch(host -> seen.facts(host)
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::database)
+                        .filter(stored -> stored.members().stream()
+                                .map(StoredMembers.One::id)
+                                .toList()
+                                .equals(List.of(logOn(host, seen).orElseThrow().member())))
+                        .isPresent());
+        return areAlone
+                ? hosts.stream()
+                        .map(host -> side(List.of(), List.of(host), seen))
+                        .toList()
+                : List.of();
+    }
+
+    /// Any other log belongs to the one side that misses its member, or else is a side of its own.
+    private static List<Side> withOtherLogs(List<Side> groups, ClusterState seen) {
+        var all = new ArrayList<>(groups);
+        seen.addresses().stream()
+                .filter(host ->
+                        groups.stream().noneMatch(group -> group.hosts().contains(host)) && !seen.looksRetired(host))
+                .forEach(host -> logOn(host, seen).ifPresent(log -> {
+                    var missing = all.stream().filter(side -> misses(side, log)).toList();
+                    if (missing.size() == 1) {
+                        var own = missing.getFirst();
+                        all.set(
+                                all.indexOf(own),
+                                side(
+                                        own.answers(),
+                                        Stream.concat(own.hosts().stream(), Stream.of(host))
+                                                .toList(),
+                                        seen));
+                    } else {
+                        all.add(side(List.of(), List.of(host), seen));
+                    }
+                }));
+        return all;
+    }
+
+    private static boolean misses(Side side, HostView.WalIdentity log) {
+        return side.members().stream().anyMatch(member -> member.id().equals(log.member()))
+                && side.answers().stream()
+                        .allMatch(view -> view.status().clusterId().equals(log.cluster())
+                                && !view.status().memberId().equals(log.member()));
+    }
+
+    private static Side side(List<Answered> answers, List<Address> more, ClusterState seen) {
+        var hosts = Stream.concat(answers.stream().map(view -> view.endpoint().address()), more.stream())
+                .distinct()
+                .sorted()
+                .toList();
+        Function<Answered, Optional<Copy>> copyOf = view -> Optional.of(Copy.of(view.status(), seen.lineage()));
+        return Copy.furthestFirst(answers, copyOf).stream()
+                .min(Comparator.comparing(
+                        view -> !view.status().memberId().equals(view.status().leader())))
+                .map(view -> new Side(hosts, view.endpoint().address(), copyOf.apply(view), answers))
+                .orElseGet(() -> new Side(hosts, hosts.getFirst(), Copy.on(hosts.getFirst(), seen), answers));
+    }
+
+    private static Optional<HostView.WalIdentity> logOn(Address host, ClusterState seen) {
+        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+    }
+
+    private static boolean serves(Answered view) {
+        return view.reading() instanceof EndpointView.Current;
+    }
+
+    private static List<Member> listedBy(Answered view) {
+        return view.reading() instanceof EndpointView.Current current ? current.members() : List.of();
+    }
+
+    private static List<MemberId> ids(Answered view) {
+        return listedBy(view).stream().map(Member::id).toList();
+    }
+}

@@ -1,0 +1,180 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Split;
+import dev.quorate.core.detect.LastResort;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a recovery has to mind if the cluster is split. The plan stops sides that serve, and gives up their data by
+/// people's choice, however far it goes.
+record KeptSide(LostCluster cluster, Split split, Split.Side side) {
+
+    /// Returns empty if the cluster is not split, or the host is on no side.
+    static Optional<KeptSide> of(LostCluster cluster, Address host) {
+        return Split.in(cluster.seen())
+                .flatMap(split -> split.sideOf(host).map(side -> new KeptSide(cluster, split, side)));
+    }
+
+    /// A member that answers stands for its side. The plan uses the leader, since a follower may lack the last writes.
+    Survivor source(Survivor named) {
+        return answers(named.place()) ? on(side.source()).orElse(named) : named;
+    }
+
+    /// The members of this side that are down. Those that run are compared once they are stopped.
+    List<Survivor> stoppedAllies() {
+        return side.hosts().stream()
+                .flatMap(host -> on(host).stream())
+                .filter(one -> !answers(one.place()))
+                .toList();
+    }
+
+    Optional<Refusal> refusal(Refusals refusals) {
+        if (!split.candidates().contains(side)) {
+            var best = split.candidates().getFirst();
+            return Optional.of(refusals.no(
+                    "I see no data to keep on " + side.names() + ". The sides are " + describeAll() + ".",
+                    "Ask " + new LastResort(seen()).recovery(best.source()) + "."));
+        }
+        return split.sides().stream()
+                .flatMap(one -> unstoppable(one, refusals).or(() -> foreign(one, refusals)).stream())
+                .findFirst()
+                .or(() -> toBackUp()
+                        .flatMap(place ->
+                                new HostGuards(refusals, seen(), place).spaceForCopy(cluster.generation()).stream())
+                        .findFirst());
+    }
+
+    private Optional<Refusal> unstoppable(Split.Side one, Refusals refusals) {
+        return one.answers().stream()
+                .filter(view -> on(view.endpoint().address())
+                        .filter(found -> found.log()
+                                .equals(new HostView.WalIdentity(
+                                        view.status().memberId(), view.status().clusterId())))
+                        .isEmpty())
+                .findFirst()
+                .map(view -> refusals.no(
+                        view.endpoint()
+                                + " answers, and I do not find its data and its unit on that host. So I could"
+                                + " not stop it.",
+                        "If it belongs to another cluster, take it out of `endpoints` in my configuration."
+                                + " Otherwise stop it by hand. Then ask again."));
+    }
+
+    /// A wrong endpoint looks like a side too, and its cluster must not lose a member.
+    private Optional<Refusal> foreign(Split.Side one, Refusals refusals) {
+        var voters = one.members().stream().filter(Member::voter).toList();
+        var unseen = voters.stream()
+                .filter(member -> seen().answeringAs(member.id()).isEmpty()
+                        && seen().addresses().stream().noneMatch(member::isAt))
+                .map(Member::where)
+                .toList();
+        return !unseen.isEmpty() && 2 * unseen.size() >= voters.size()
+                ? Optional.of(refusals.no(
+                        one.names() + " has a quorum with " + String.join(" and ", unseen)
+                                + ", which my configuration does not name.",
+                        "If that is another cluster, correct `endpoints`. Otherwise add those hosts. Then ask again."))
+                : Optional.empty();
+    }
+
+    /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
+    /// last.
+    /// So it has every write that its side has acknowledged. `disabled` must not start at a boot.
+    List<Step> stopping(Ask ask, Survivor chosen, List<EtcdHost> disabled) {
+        var at = chosen.place().address();
+        var steps = new ArrayList<Step>();
+        cluster.places().stream()
+                .sorted(Comparator.comparing((EtcdHost place) -> place.address().equals(at))
+                        .thenComparing(this::answers)
+                        .thenComparing(place -> side.hosts().contains(place.address()))
+                        .thenComparing(this::leads))
+                .forEach(place -> {
+                    if (disabled.contains(place)) {
+                        steps.add(HostSteps.disable(place, Risk.DISASTER));
+                    }
+                    steps.add(
+                            answers(place)
+                                    ? HostSteps.fence(place, Risk.DISASTER, new Check.Anything())
+                                    : HostSteps.hold(place, Risk.DISASTER, new Check.Anything()));
+                });
+        steps.add(VerifySteps.that(
+                ask,
+                "Verify that " + at + " has all data of its side",
+                new RecoveryCheck.FurthestOfSide(
+                        at,
+                        split.sides().stream().map(Split.Side::hosts).toList(),
+                        seen().lineage().current()),
+                120));
+        toBackUp().forEach(place -> steps.add(HostSteps.copy(place, Stamp.suffix(seen()) + "-copy", Risk.DISASTER)));
+        return steps;
+    }
+
+    List<String> remarks() {
+        var remarks = new ArrayList<>(List.of("The sides are " + describeAll() + "."));
+        others().filter(other -> other.copy()
+                                .flatMap(theirs -> side.copy().filter(theirs::isAheadOf))
+                                .isPresent()
+                        && !other.isEmpty())
+                .forEach(other -> remarks.add(
+                        "WARNING: The data on " + other.names() + " goes further than the data that you keep."));
+        remarks.add("Each side is backed up in its own data directory, and nothing is deleted.");
+        return remarks;
+    }
+
+    private String describeAll() {
+        return split.sides().stream().map(one -> one.describe(seen())).collect(Collectors.joining("; "));
+    }
+
+    private Stream<Split.Side> others() {
+        return split.sides().stream().filter(other -> !other.equals(side));
+    }
+
+    private Stream<EtcdHost> toBackUp() {
+        return others().flatMap(other -> on(other.source()).stream()).map(Survivor::place);
+    }
+
+    private Optional<Survivor> on(Address host) {
+        return cluster.holders().stream()
+                .filter(one -> one.place().address().equals(host))
+                .findFirst();
+    }
+
+    private boolean answers(EtcdHost place) {
+        return status(place).isPresent();
+    }
+
+    private boolean leads(EtcdHost place) {
+        return status(place).filter(own -> own.memberId().equals(own.leader())).isPresent();
+    }
+
+    private Optional<EndpointView.Status> status(EtcdHost place) {
+        return seen().answered().stream()
+                .filter(view -> view.endpoint().address().equals(place.address()))
+                .map(EndpointView.Answered::status)
+                .findFirst();
+    }
+
+    private ClusterState seen() {
+        return cluster.seen();
+    }
+}
