@@ -50,7 +50,7 @@ public final class Checkups {
             return new DatabaseLook(cluster).withUsage(seen);
         }
         return details.contains(Detail.HASHES) && seen.health() instanceof ClusterHealth.Clear health
-                ? compared(cluster, seen, health)
+                ? compared(cluster, new LaggingVoters(cluster).askAgain(seen), health)
                 : seen;
     }
 

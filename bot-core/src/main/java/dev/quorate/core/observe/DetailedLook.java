@@ -28,7 +28,7 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
     }
 
     public ClusterState atAllLogs(ClusterState seen) throws InterruptedException {
-        return new StoredData(cluster, clock).forElection(new DatabaseLook(cluster).withHiddenQuotas(seen));
+        return new DatabaseLook(cluster).withHiddenQuotas(new StoredData(cluster, clock).forElection(seen));
     }
 
     /// Adds how far the data in this directory goes, if it can be read.

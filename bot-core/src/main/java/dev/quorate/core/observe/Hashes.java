@@ -37,7 +37,8 @@ public record Hashes(ClusterReader cluster, Clock clock) {
     private static final int AFTER_COMPACTION = 3;
 
     /// The same look with the hashes, at the highest revision that any member had.
-    ClusterState in(ClusterState seen) throws InterruptedException {
+    ClusterState in(ClusterState first) throws InterruptedException {
+        var seen = new LaggingVoters(cluster).askAgain(first);
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return seen;
         }

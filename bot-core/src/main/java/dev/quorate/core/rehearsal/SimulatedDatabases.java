@@ -154,7 +154,8 @@ public final class SimulatedDatabases {
                                 facts.etcdVersion(),
                                 facts.tools(),
                                 facts.symptoms(),
-                                facts.toolVersions()))
+                                facts.toolVersions(),
+                                facts.dependents()))
                 : view;
     }
 

@@ -49,6 +49,44 @@ final class HashesTest {
         assertThat(compared(new AlteredEtcd(cluster, view -> view, hash))).isInstanceOf(DataComparison.Equal.class);
     }
 
+    /// A look has the second member's answer from before it had applied the others' last entry.
+    private DataComparison afterEarlyAnswer(long missing) throws InterruptedException {
+        var inventory = cluster.inventory(List.of("console:ops"));
+        var early = new AlteredEtcd(cluster, view -> behind(view, 4, 1), _ -> new DataHash.Behind());
+        var later = new AlteredEtcd(
+                cluster, view -> behind(view, missing, 0), revision -> new DataHash.Hashed(revision, 0, 7));
+        var seen = new Observer(new Watched(inventory, early, cluster), clock).look(List.of());
+        var hashed = new Hashes(new Watched(inventory, later, cluster), clock).in(seen);
+        return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
+    }
+
+    private static EndpointView behind(EndpointView view, long revisions, long entries) {
+        if (!(view instanceof EndpointView.Answered(var url, var evidence, var was, EndpointView.Current now))
+                || !url.host().equals("10.0.1.2")) {
+            return view;
+        }
+        var status = new EndpointView.Status(
+                was.clusterId(),
+                was.memberId(),
+                was.version(),
+                was.leader(),
+                was.term(),
+                was.raftIndex() - entries,
+                was.appliedIndex() - entries,
+                0,
+                0,
+                false,
+                was.revision() - revisions);
+        return new EndpointView.Answered(
+                url, evidence, status, new EndpointView.Current(status.revision(), now.members(), now.alarms()));
+    }
+
+    @Test
+    void a_lower_revision_in_an_earlier_answer_is_asked_for_again() throws Exception {
+        assertThat(afterEarlyAnswer(4)).isInstanceOf(DataComparison.Different.class);
+        assertThat(afterEarlyAnswer(0)).isInstanceOf(DataComparison.Equal.class);
+    }
+
     private DataComparison compared(EtcdPort afterTheLook) throws InterruptedException {
         var inventory = cluster.inventory(List.of("console:ops"));
         var seen = new Observer(new Watched(inventory, cluster, cluster), clock).look(List.of());
