@@ -101,7 +101,7 @@ record PastRun(
 
     /// Whether people have approved that the cluster continues from another copy, and it does.
     boolean startsOver() {
-        return kind == Kind.RESTORE || kind == Kind.SPLIT_RECOVERY ? served : kind == Kind.RECOVERY && isDone();
+        return (kind == Kind.RESTORE || kind == Kind.SPLIT_RECOVERY) ? served : kind == Kind.RECOVERY && isDone();
     }
 
     List<Address> heldDown() {

@@ -60,7 +60,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     /// Whether a member list that is not behind its data lacks it. Its id never starts again. The list of a quorum is
     /// of another history here, and so is that of another side of a split. Then its own counts.
     boolean wasRemoved(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear || Split.in(seen).isPresent()
+        return (seen.health() instanceof ClusterHealth.Clear || Split.in(seen).isPresent())
                 ? database()
                         .map(DatabaseEnd::members)
                         .filter(own -> !own.isEmpty()

@@ -55,7 +55,7 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
 
     private Overrides.Made pod(SortedMap<String, String> settings, Predicate<String> dropped) {
         var inEnv = settings.keySet().stream()
-                .filter(container.environment()::containsKey)
+                .filter(key -> container.environment().containsKey(key))
                 .toList();
         if (!inEnv.isEmpty()) {
             return unfit("has a manifest with "
