@@ -136,6 +136,21 @@ final class SplitRecoveryTest {
     }
 
     @Test
+    void an_abort_after_a_failed_lone_start_brings_every_side_back() throws InterruptedException {
+        threeClusters();
+        var before = machines.served();
+        bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
+        assertThat(runs("recover cluster from 10.0.1.1")).contains("does not answer yet");
+        bot.interceptor.before("PutBack", () -> bot.cluster.repairEtcd(1));
+
+        var told = bot.told();
+        bot.says("bob", "abort");
+
+        assertThat(bot.outcomeAfter(told).text()).startsWith("aborted: The backup is restored.");
+        assertThat(machines.served()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @Test
     void without_a_login_the_commands_set_the_other_sides_aside() {
         var scene = SceneFactory.OLD.of(3).at(1, 30).at(2, 34);
         List.of(1, 2, 3)
