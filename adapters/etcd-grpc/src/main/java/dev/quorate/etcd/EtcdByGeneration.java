@@ -88,6 +88,11 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public void onDisconnect(Runnable listener) {
+        today.onDisconnect(listener);
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         var time = new Time(deadline);
         return port(generation(endpoint, deadline)).hash(endpoint, revision, time.left());

@@ -38,6 +38,11 @@ public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     }
 
     @Override
+    public void onDisconnect(Runnable listener) {
+        etcd.onDisconnect(listener);
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         return etcd.hash(names.dialed(endpoint), revision, deadline);
     }

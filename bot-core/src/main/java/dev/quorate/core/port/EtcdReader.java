@@ -27,6 +27,10 @@ public interface EtcdReader {
     /// while no alarm is raised.
     EndpointView glance(Url endpoint, Duration deadline);
 
+    /// Runs the listener whenever the other side breaks or closes a connection that `glance` keeps. It must not block,
+    /// and replaces the one before. A reader that keeps no connections never runs it.
+    default void onDisconnect(Runnable listener) {}
+
     /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries
     /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk. An etcd 2 member hashes its
     /// current data.

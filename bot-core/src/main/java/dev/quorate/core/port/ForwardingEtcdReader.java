@@ -30,6 +30,11 @@ public interface ForwardingEtcdReader extends EtcdReader {
     }
 
     @Override
+    default void onDisconnect(Runnable listener) {
+        etcd().onDisconnect(listener);
+    }
+
+    @Override
     default DataHash hash(Url endpoint, long revision, Duration deadline) {
         return etcd().hash(endpoint, revision, deadline);
     }

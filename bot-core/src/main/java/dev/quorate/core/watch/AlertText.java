@@ -20,7 +20,7 @@ final class AlertText {
 
     static final String SOURCE = "Prometheus";
 
-    private static final Topic OTHER = new Topic("other-alerts");
+    static final Topic OTHER = new Topic("other-alerts");
     private static final Pattern OF_MEMBERS = Pattern.compile("down|insufficient|noleader|quorum|unreachable|absent");
     private static final Pattern OF_SPACE = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
     private static final Pattern OF_LOAD = Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");

@@ -35,6 +35,8 @@ final class Pacing {
         FIRST,
         CONNECTED,
         AFTER_SILENCE,
+        /// At a cluster whose connection has just broken, or whose trouble is not yet told.
+        SUSPECT,
         /// Finds out why a cluster has no quorum. That must not wait for the hosts of clusters that still serve.
         OUTAGE
     }
@@ -42,6 +44,7 @@ final class Pacing {
     private final Semaphore first = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore connected = new Semaphore(CONNECTED_AT_ONCE, true);
     private final Semaphore afterSilence = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore suspect = new Semaphore(CONNECTED_AT_ONCE, true);
     private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore examining = new Semaphore(EXAMINATIONS_AT_ONCE);
     private final Duration forAllSamples;
@@ -73,6 +76,7 @@ final class Pacing {
             case FIRST -> first;
             case CONNECTED -> connected;
             case AFTER_SILENCE -> afterSilence;
+            case SUSPECT -> suspect;
             case OUTAGE -> outage;
         };
         turns.acquire();

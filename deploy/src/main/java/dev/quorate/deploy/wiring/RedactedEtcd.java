@@ -40,6 +40,11 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     }
 
     @Override
+    public void onDisconnect(Runnable listener) {
+        etcd.onDisconnect(listener);
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         var hash = etcd.hash(endpoint, revision, deadline);
         return switch (hash) {
