@@ -54,6 +54,11 @@ public final class FaultyProxy implements AutoCloseable {
         return listener.getLocalPort();
     }
 
+    /// How many connections it has accepted so far.
+    public int connections() {
+        return pairs.size();
+    }
+
     public void becomes(Condition next) {
         road = next;
         if (next == Condition.HALF_OPEN) {

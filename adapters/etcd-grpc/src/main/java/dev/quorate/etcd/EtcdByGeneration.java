@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /// One cluster's etcd, using the right API for each member: gRPC, or the v2 API if `/version` shows that the member
 /// has no other. Thread-safe.
@@ -44,11 +45,18 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         tunnel = access.tunnel();
     }
 
-    /// A silence counts against the member only if the way to it is open.
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
+        return read(endpoint, deadline, port -> port.look(endpoint, deadline));
+    }
+
+    private EndpointView read(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
         tunnel.ifPresent(way -> way.awaitLogins(endpoint));
-        var view = lookInItsApi(endpoint, deadline);
+        return unlessTunnelFails(endpoint, lookInItsApi(endpoint, deadline, first));
+    }
+
+    /// A silence counts against the member only if the way to it is open.
+    private EndpointView unlessTunnelFails(Url endpoint, EndpointView view) {
         return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
                 ? tunnel.flatMap(way -> way.trouble(endpoint))
@@ -59,10 +67,10 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
 
     /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
     /// a silent endpoint would use up the whole deadline.
-    private EndpointView lookInItsApi(Url endpoint, Duration deadline) {
+    private EndpointView lookInItsApi(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
         var time = new Time(deadline);
         var before = known.getOrDefault(endpoint, Generation.V3);
-        var view = port(before).look(endpoint, deadline);
+        var view = first.apply(port(before));
         if (view instanceof EndpointView.Answered) {
             known.putIfAbsent(endpoint, before);
         }
@@ -80,11 +88,11 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     @Override
     public EndpointView glance(Url endpoint, Duration deadline) {
         if (known.get(endpoint) != Generation.V3) {
-            return look(endpoint, deadline);
+            return read(endpoint, deadline, port -> port.glance(endpoint, deadline));
         }
         var time = new Time(deadline);
         var view = today.glance(endpoint, deadline);
-        return isInDoubt(view, Generation.V3) ? look(endpoint, time.left()) : view;
+        return isInDoubt(view, Generation.V3) ? look(endpoint, time.left()) : unlessTunnelFails(endpoint, view);
     }
 
     @Override

@@ -77,6 +77,11 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public void onDisconnect(Runnable listener) {
+        look.onDisconnect(listener);
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         return calling.within(deadline, () -> hashCall.at(endpoint, revision, deadline))
                 .orElseGet(() -> new DataHash.Failed(SilenceCause.late(deadline).clause()));

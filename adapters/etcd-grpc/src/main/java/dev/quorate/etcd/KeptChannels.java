@@ -1,7 +1,6 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
-import io.grpc.ManagedChannel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,22 +8,22 @@ import java.util.Optional;
 /// At most one idle connection for each endpoint.
 final class KeptChannels {
 
-    private final Map<Url, ManagedChannel> idle = new HashMap<>();
+    private final Map<Url, KeptChannel> idle = new HashMap<>();
     private boolean closed;
 
-    synchronized Optional<ManagedChannel> take(Url endpoint) {
+    synchronized Optional<KeptChannel> take(Url endpoint) {
         return Optional.ofNullable(idle.remove(endpoint));
     }
 
-    synchronized void keep(Url endpoint, ManagedChannel channel) {
-        if (closed || idle.putIfAbsent(endpoint, channel) != null) {
-            channel.shutdownNow();
+    synchronized void keep(Url endpoint, KeptChannel channel) {
+        if (closed || channel.channel().isShutdown() || idle.putIfAbsent(endpoint, channel) != null) {
+            channel.close();
         }
     }
 
     synchronized void close() {
         closed = true;
-        idle.values().forEach(ManagedChannel::shutdownNow);
+        idle.values().forEach(KeptChannel::close);
         idle.clear();
     }
 }

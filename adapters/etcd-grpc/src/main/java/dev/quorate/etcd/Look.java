@@ -32,6 +32,8 @@ final class Look {
     /// The key is arbitrary and never written. It only matters that the read returns.
     static final String PROBE_KEY = "quorate/probe";
 
+    private static final String NO_LEADER = "it has no leader";
+
     /// Time reserved for fetching the member's own list if the linearizable read times out.
     private static final Duration FOR_ITS_OWN_LIST = Duration.ofMillis(300);
 
@@ -40,10 +42,14 @@ final class Look {
     /// A member that has a quorum reads from it in less.
     private static final Duration QUORUM_READ = Duration.ofMillis(200);
 
+    /// A connection that has timed out gets a third of the next glance to show that it lives.
+    private static final int SHARE_AFTER_TIMEOUT = 3;
+
     private final Dialer dialer;
     private final Logins logins;
     private final PublicStatus publicStatus;
     private final KeptChannels kept = new KeptChannels();
+    private volatile Runnable onDisconnect = () -> {};
 
     Look(Dialer dialer, Logins logins, PublicStatus publicStatus) {
         this.dialer = dialer;
@@ -85,33 +91,73 @@ final class Look {
         }
     }
 
-    /// Looks over the connection of the last time. It is kept only while the member serves, so it is never one that
-    /// waits out a back-off. If it turns out to be broken, a new one gets the rest of the time.
+    /// Looks over the connection of the last time. If that turns out to be broken, a new one gets the rest of the time.
     Seen briefly(Url endpoint, Duration within) throws Unseen {
         var deadline = Waits.deadline(within);
         var old = kept.take(endpoint);
-        var channel = old.orElseGet(() -> dialer.channel(endpoint, within));
-        var serves = false;
+        var usable = old.filter(connection -> connection.isUsable(within.dividedBy(SHARE_AFTER_TIMEOUT)));
+        if (usable.isEmpty()) {
+            old.ifPresent(KeptChannel::close);
+        }
         try {
-            var line = logins.on(channel, endpoint, deadline, WITHOUT_LOGIN);
-            var answer = statusAnswer(line, deadline);
-            var status = status(answer);
-            var seen = new Seen(status, reading(line, deadline, status, within, answer.getErrorsCount() > 0));
-            serves = seen.reading() instanceof Current;
-            return seen;
-        } catch (Logins.NotNow noToken) {
-            return withoutLogin(channel, endpoint, deadline, within, noToken);
+            return over(usable.orElseGet(() -> dial(endpoint, within)), endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
-            if (!deadline.isExpired() && (old.isPresent() || Failure.of(e).wantsNewToken())) {
-                return once(endpoint, deadline, within);
+            if (!isTimeout(e)
+                    && !deadline.isExpired()
+                    && (usable.isPresent() || Failure.of(e).wantsNewToken())) {
+                return over(dial(endpoint, within), endpoint, deadline, within);
+            }
+            throw e;
+        }
+    }
+
+    void onDisconnect(Runnable listener) {
+        onDisconnect = listener;
+    }
+
+    /// Its callbacks do not block, and the last one comes when our own threads have ended.
+    private KeptChannel dial(Url endpoint, Duration within) {
+        return new KeptChannel(dialer.builder(endpoint, within).directExecutor().build(), () -> onDisconnect.run());
+    }
+
+    /// Keeps the connection after a timeout, even amid its handshake: a new one would add to the load that may have
+    /// caused the timeout.
+    private Seen over(KeptChannel connection, Url endpoint, Deadline deadline, Duration within) throws Unseen {
+        try {
+            return glance(connection, endpoint, deadline, within);
+        } catch (StatusRuntimeException e) {
+            if (isTimeout(e)) {
+                connection.noteTimeout();
+            } else {
+                connection.close();
             }
             throw e;
         } finally {
-            if (serves) {
-                kept.keep(endpoint, channel);
-            } else {
-                channel.shutdownNow();
+            kept.keep(endpoint, connection);
+        }
+    }
+
+    /// [CallThreads] interrupts a glance that is too late to notice its own deadline.
+    private static boolean isTimeout(StatusRuntimeException thrown) {
+        return Failure.of(thrown).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED
+                || Thread.currentThread().isInterrupted();
+    }
+
+    /// Unlike a look, it does not wait for an election to end.
+    private Seen glance(KeptChannel connection, Url endpoint, Deadline deadline, Duration within) throws Unseen {
+        try {
+            var line = connection.loggedIn(() -> logins.on(connection.channel(), endpoint, deadline, WITHOUT_LOGIN));
+            var answer = statusAnswer(line, deadline);
+            var status = status(answer);
+            var reading = status.leader().isNobody() && !status.learner()
+                    ? new NotCurrent(NO_LEADER, itsOwnList(line, deadline))
+                    : reading(line, deadline, status, within, answer.getErrorsCount() > 0);
+            if (reading instanceof Current) {
+                connection.noteRead();
             }
+            return new Seen(status, reading);
+        } catch (Logins.NotNow noToken) {
+            return withoutLogin(connection.channel(), endpoint, deadline, within, noToken);
         }
     }
 
@@ -259,6 +305,6 @@ final class Look {
         if (failure.isFromLearner()) {
             return "it is a learner";
         }
-        return failure.says("no leader") ? "it has no leader" : "it cannot read from a quorum now";
+        return failure.says("no leader") ? NO_LEADER : "it cannot read from a quorum now";
     }
 }

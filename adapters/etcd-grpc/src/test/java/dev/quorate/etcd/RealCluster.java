@@ -169,6 +169,11 @@ final class RealCluster implements AutoCloseable {
         end(processes.get(name(index)));
     }
 
+    void stopMember(int index) {
+        signal("-TERM", index);
+        waitFor(processes.get(name(index)));
+    }
+
     void freezeMember(int index) {
         signal("-STOP", index);
     }

@@ -1,0 +1,92 @@
+package dev.quorate.etcd;
+
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// A connection that outlives a glance, with its login. One glance uses it at a time.
+final class KeptChannel {
+    /// A proxy keeps the connection open across a restore, after which a member waits forever to check an old token.
+    private static final int GLANCES_BEFORE_TOKEN_CHECK = 3;
+
+    private final ManagedChannel channel;
+    private Optional<Channel> loggedIn = Optional.empty();
+    private int glancesWithoutRead;
+    private boolean hasTimedOut;
+
+    KeptChannel(ManagedChannel channel, Runnable onDisconnect) {
+        this.channel = channel;
+        follow(ConnectivityState.IDLE, onDisconnect);
+    }
+
+    private void follow(ConnectivityState before, Runnable onDisconnect) {
+        channel.notifyWhenStateChanged(before, () -> {
+            var now = channel.getState(false);
+            if (channel.isShutdown()) {
+                return;
+            }
+            // Only an established connection goes back to IDLE. A failed connect ends in TRANSIENT_FAILURE.
+            if (before == ConnectivityState.READY || now == ConnectivityState.IDLE) {
+                onDisconnect.run();
+            }
+            follow(now, onDisconnect);
+        });
+    }
+
+    ManagedChannel channel() {
+        return channel;
+    }
+
+    /// Checking the token at each glance would turn a late answer into a new login.
+    Channel loggedIn(Supplier<Channel> login) {
+        if (glancesWithoutRead++ >= GLANCES_BEFORE_TOKEN_CHECK || loggedIn.isEmpty()) {
+            loggedIn = Optional.of(login.get());
+        }
+        return loggedIn.orElseThrow();
+    }
+
+    void noteRead() {
+        glancesWithoutRead = 0;
+    }
+
+    void noteTimeout() {
+        hasTimedOut = true;
+    }
+
+    /// False if it is broken, or waits out gRPC's back-off. After a timeout it may also be half-open, so it must carry
+    /// an answer within this time.
+    boolean isUsable(Duration within) {
+        if (hasTimedOut && isOpen()) {
+            hasTimedOut = !answers(within);
+        }
+        return !hasTimedOut && isOpen();
+    }
+
+    private boolean isOpen() {
+        var state = channel.getState(false);
+        return state == ConnectivityState.READY || state == ConnectivityState.CONNECTING;
+    }
+
+    /// A member lists the members from memory. A denial is an answer too.
+    private boolean answers(Duration within) {
+        try {
+            ClusterGrpc.newBlockingStub(channel)
+                    .withDeadline(Waits.deadline(within))
+                    .memberList(MemberListRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException e) {
+            return Failure.of(e).code() != Status.Code.DEADLINE_EXCEEDED;
+        }
+    }
+
+    void close() {
+        channel.shutdownNow();
+    }
+}

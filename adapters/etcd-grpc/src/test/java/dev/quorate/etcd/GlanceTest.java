@@ -1,0 +1,170 @@
+package dev.quorate.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.contract.FaultyProxy;
+import dev.quorate.contract.FaultyProxy.Condition;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Tunnel;
+import dev.quorate.core.testing.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the connections that glances keep.
+final class GlanceTest {
+    private static final Duration SHORT = Duration.ofMillis(500);
+
+    private final Semaphore disconnects = new Semaphore(0);
+    private RealCluster cluster;
+    private EtcdByGeneration etcd;
+    private Url member;
+
+    @BeforeEach
+    void start() {
+        cluster = RealCluster.start("http", 2, List.of("--heartbeat-interval=50", "--election-timeout=500"));
+        member = cluster.endpoints().getFirst();
+        etcd = connect(Optional.empty(), Optional.empty());
+        cluster.endpoints().forEach(Listening::await);
+    }
+
+    private EtcdByGeneration connect(Optional<EtcdAccess.Login> login, Optional<Tunnel> tunnel) {
+        var made = new EtcdByGeneration(
+                new EtcdAccess(
+                        Optional.empty(), login, cluster.directory().resolve("snapshots"), new EventLoops(), tunnel),
+                new WallClock());
+        made.onDisconnect(disconnects::release);
+        return made;
+    }
+
+    @AfterEach
+    void end() {
+        etcd.close();
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_death_and_a_stop_are_reported_but_no_failed_connect_or_own_close(boolean tunneled)
+            throws InterruptedException {
+        etcd.close();
+        etcd = connect(Optional.empty(), tunneled ? Optional.of(new PlainTunnel()) : Optional.empty());
+        awaitRead(member);
+        cluster.killMember(0);
+        awaitDisconnect();
+        assertSilent(member, Await.DEADLINE, Silence.REFUSED);
+
+        cluster.startMember(0);
+        Listening.await(member);
+        assertThat(etcd.glance(member, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        awaitRead(cluster.endpoints().getLast());
+        assertThat(disconnects.availablePermits()).isZero();
+
+        cluster.stopMember(0);
+        awaitDisconnect();
+        etcd.close();
+        assertThat(disconnects.tryAcquire(SHORT.toMillis(), TimeUnit.MILLISECONDS))
+                .isFalse();
+    }
+
+    @Test
+    void a_member_without_a_leader_is_not_waited_for() {
+        awaitRead(member);
+        cluster.killMember(1);
+        Await.value(
+                "it has no leader",
+                () -> Optional.of(etcd.glance(member, SHORT))
+                        .filter(view -> view instanceof EndpointView.Answered answered
+                                && answered.status().leader().isNobody()));
+
+        var view = (EndpointView.Answered) etcd.glance(member, Await.DEADLINE);
+        assertThat(view.reading()).isInstanceOf(EndpointView.NotCurrent.class);
+        assertThat(view.evidence().took()).isLessThan(Duration.ofSeconds(4));
+    }
+
+    @Test
+    void a_timeout_keeps_the_handshake_the_connection_and_the_login() throws IOException {
+        awaitRead(member);
+        etcd.close();
+        etcd = connect(Optional.of(new EtcdAccess.Login("root", () -> "secret")), Optional.empty());
+        try (var proxy = FaultyProxy.to(member.port())) {
+            var way = new Url("http", "127.0.0.1", proxy.port());
+            for (var deadline : List.of(SHORT, Duration.ofMillis(1500))) {
+                proxy.becomesLate(deadline);
+                assertSilent(way, deadline, Silence.TIMEOUT);
+                proxy.becomes(Condition.OPEN);
+                awaitRead(way);
+            }
+            assertThat(proxy.connections()).as("one is for the login").isEqualTo(2);
+        }
+    }
+
+    @Test
+    void a_half_open_connection_costs_one_glance() throws IOException {
+        try (var proxy = FaultyProxy.to(member.port())) {
+            var way = new Url("http", "127.0.0.1", proxy.port());
+            awaitRead(way);
+            proxy.becomes(Condition.HALF_OPEN);
+            proxy.becomes(Condition.OPEN);
+
+            assertSilent(way, SHORT, Silence.TIMEOUT);
+            assertThat(etcd.glance(way, Duration.ofSeconds(6))).isInstanceOf(EndpointView.Answered.class);
+            assertThat(disconnects.availablePermits()).isZero();
+        }
+    }
+
+    private void awaitDisconnect() throws InterruptedException {
+        assertThat(disconnects.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+    }
+
+    private void assertSilent(Url endpoint, Duration deadline, Silence kind) {
+        assertThat(etcd.glance(endpoint, deadline))
+                .isInstanceOfSatisfying(
+                        EndpointView.Silent.class,
+                        silent -> assertThat(silent.kind()).isEqualTo(kind));
+    }
+
+    private void awaitRead(Url endpoint) {
+        Await.value(
+                "it reads",
+                () -> Optional.of(etcd.glance(endpoint, Await.DEADLINE))
+                        .filter(view -> view instanceof EndpointView.Answered answered
+                                && answered.reading() instanceof EndpointView.Current));
+    }
+
+    private static final class PlainTunnel implements Tunnel {
+        @Override
+        public Url farEnd(Url endpoint) {
+            return endpoint;
+        }
+
+        @Override
+        public void awaitLogins(Url endpoint) {}
+
+        @Override
+        public Socket open(Url endpoint, Duration deadline) throws IOException {
+            return new Socket(InetAddress.getLoopbackAddress(), endpoint.port());
+        }
+
+        @Override
+        public Optional<String> trouble(Url endpoint) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void close() {}
+    }
+}
