@@ -5,14 +5,16 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /// Shares the bot's processor among the clusters. Without it, a start or a short stall would begin thousands of looks
-/// at
-/// once. They would all miss their deadlines, lose their connections, and begin again with handshakes. With it, a bot
-/// that is short of time looks later, and blames no cluster.
+/// at once, which would all miss their deadlines. With it, a bot that is short of time looks later, and blames no
+/// cluster.
 final class Pacing {
     /// A member's metrics need a handshake, and are a hundred times the size of all else that is read.
     private static final int SAMPLES_A_SECOND = 5;
@@ -20,11 +22,21 @@ final class Pacing {
     private static final int SAMPLES_AT_ONCE = 60;
     private static final int LOOKS_BETWEEN_SAMPLES = 3;
     private static final int CONNECTED_AT_ONCE = 48;
+    private static final int SUSPECTS_AT_ONCE = 24;
     private static final int CONNECTING_AT_ONCE = 2;
     private static final int EXAMINATIONS_AT_ONCE = 3;
 
-    /// A look that takes longer is waiting for the network, and lets the next one begin.
+    /// A look that takes longer, not counting the time in which the bot had no CPU, is waiting for the network. It lets
+    /// the next one begin.
     private static final Duration TURN = Duration.ofSeconds(1);
+
+    /// So that looks at dead hosts cannot hold all turns of a starved bot.
+    private static final int MOST_TURNS = 10;
+
+    /// A bot that has lost this much of the last minute has to choose between its looks.
+    private static final Duration STARVED = Duration.ofSeconds(10);
+
+    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
 
     interface Work<T> {
         T result() throws InterruptedException;
@@ -38,15 +50,24 @@ final class Pacing {
         /// At a cluster whose connection has just broken, or whose trouble is not yet told.
         SUSPECT,
         /// Finds out why a cluster has no quorum. That must not wait for the hosts of clusters that still serve.
-        OUTAGE
+        OUTAGE;
+
+        boolean isUrgent() {
+            return this == SUSPECT || this == OUTAGE;
+        }
     }
 
     private final Semaphore first = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore connected = new Semaphore(CONNECTED_AT_ONCE, true);
     private final Semaphore afterSilence = new Semaphore(CONNECTING_AT_ONCE, true);
-    private final Semaphore suspect = new Semaphore(CONNECTED_AT_ONCE, true);
+    private final Semaphore suspect = new Semaphore(SUSPECTS_AT_ONCE, true);
+    private final Semaphore urgentSamples = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore examining = new Semaphore(EXAMINATIONS_AT_ONCE);
+
+    /// The ends of the looks under way that are urgent, or have outlasted a turn.
+    private final Set<CountDownLatch> pressing = ConcurrentHashMap.newKeySet();
+
     private final Duration forAllSamples;
     private final Duration every;
     private final Clock clock;
@@ -80,20 +101,29 @@ final class Pacing {
             case OUTAGE -> outage;
         };
         turns.acquire();
-        return inTurn(turns, look);
+        return inTurn(turns, kind, look);
     }
 
-    /// For reading the metrics of these many members. Empty if that has to wait, because looks come first.
     <T> Optional<T> sampling(int members, Work<T> sample) throws InterruptedException {
+        return sampling(Look.CONNECTED, members, sample);
+    }
+
+    /// For reading the metrics of these many members after a look of this kind. Empty if that has to wait. Looks come
+    /// before routine samples. Urgent samples have turns of their own, and borrow from the rate of the others.
+    <T> Optional<T> sampling(Look kind, int members, Work<T> sample) throws InterruptedException {
+        var turns = kind.isUrgent() ? urgentSamples : first;
         // Unlike `tryAcquire()`, this does not pass those that wait.
-        if (connected.hasQueuedThreads() || !first.tryAcquire(0, TimeUnit.SECONDS)) {
+        var hasTurn = kind.isUrgent()
+                ? turns.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)
+                : !connected.hasQueuedThreads() && turns.tryAcquire(0, TimeUnit.SECONDS);
+        if (!hasTurn) {
             return Optional.empty();
         }
-        if (!maySample(members)) {
-            first.release();
+        if (!maySample(members, kind.isUrgent() ? SAMPLES_AT_ONCE : 0)) {
+            turns.release();
             return Optional.empty();
         }
-        return Optional.of(inTurn(first, sample));
+        return Optional.of(inTurn(turns, kind, sample));
     }
 
     /// For a look that logs in on hosts. Empty if too many are under way.
@@ -108,25 +138,67 @@ final class Pacing {
         }
     }
 
-    private synchronized boolean maySample(int members) {
+    private synchronized boolean maySample(int members, int credit) {
         var now = clock.elapsed();
         samplesLeft =
                 Math.min(SAMPLES_AT_ONCE, samplesLeft + now.minus(counted).toMillis() * SAMPLES_A_SECOND / 1000.0);
         counted = now;
-        if (samplesLeft <= 0) {
+        if (samplesLeft + credit <= 0) {
             return false;
         }
         samplesLeft -= members;
         return true;
     }
 
-    private static <T> T inTurn(Semaphore turns, Work<T> work) throws InterruptedException {
-        var over = new CompletableFuture<Boolean>().completeOnTimeout(true, TURN.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = over.thenRun(turns::release);
+    private <T> T inTurn(Semaphore turns, Look kind, Work<T> work) throws InterruptedException {
+        var ended = new CountDownLatch(1);
+        var turn = new CompletableFuture<Boolean>();
+        var _ = turn.thenRun(turns::release);
         try {
+            if (kind.isUrgent()) {
+                pressing.add(ended);
+            } else {
+                giveWay();
+            }
+            Thread.startVirtualThread(() -> {
+                awaitTurnsEnd(ended);
+                turn.complete(true);
+            });
             return work.result();
         } finally {
-            over.complete(true);
+            ended.countDown();
+            pressing.remove(ended);
+            turn.complete(true);
+        }
+    }
+
+    /// A timeout counts only if the bot had the CPU meanwhile. If routine looks used all of it, a frozen cluster would
+    /// stay unknown. They are only slowed, because the next outage is among them.
+    private void giveWay() throws InterruptedException {
+        var other = pressing.stream().findAny();
+        if (other.isPresent() && clock.lostLately().compareTo(STARVED) >= 0) {
+            var _ = other.get().await(GIVING_WAY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void awaitTurnsEnd(CountDownLatch ended) {
+        var left = TURN;
+        for (var count = 0; count < MOST_TURNS && left.isPositive() && ended.getCount() > 0; count++) {
+            var within = Collections.min(List.of(left, TURN));
+            left = clock.timed(() -> endsWithin(ended, within)).lost();
+            pressing.add(ended);
+        }
+        if (ended.getCount() == 0) {
+            pressing.remove(ended);
+        }
+    }
+
+    private static boolean endsWithin(CountDownLatch ended, Duration time) {
+        try {
+            return ended.await(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,5 +98,52 @@ final class PacingTest {
         assertThat(pacing.sampling(3, () -> "too many")).isEmpty();
         clock.advance(Duration.ofSeconds(1));
         assertThat(pacing.sampling(3, () -> "later")).isEqualTo(Optional.of("later"));
+    }
+
+    @Test
+    void a_cluster_in_trouble_is_looked_at_and_sampled_before_the_crowd() throws InterruptedException {
+        assertThat(pacing.sampling(60, () -> "the whole rate")).isPresent();
+        hang(Pacing.Look.FIRST, 500);
+        hang(Pacing.Look.CONNECTED, 5000);
+
+        assertThat(pacing.looking(Pacing.Look.SUSPECT, () -> "seen")).isEqualTo("seen");
+        assertThat(pacing.sampling(Pacing.Look.SUSPECT, 60, () -> "borrowed")).isPresent();
+        assertThat(pacing.sampling(Pacing.Look.SUSPECT, 3, () -> "too many")).isEmpty();
+        assertThat(begun.availablePermits()).isLessThan(2500);
+    }
+
+    @Test
+    void a_starved_bot_begins_no_further_looks_and_slows_the_routine_ones() throws InterruptedException {
+        var starved = new Pacing(3000, Duration.ofSeconds(10), new Starved());
+        for (var n = 0; n < 10; n++) {
+            var _ = threads.submit(() -> starved.looking(Pacing.Look.OUTAGE, this::hangUntilTheEnd));
+        }
+        assertThat(begun.tryAcquire(2, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+        var _ = threads.submit(() -> starved.looking(Pacing.Look.CONNECTED, this::hangUntilTheEnd));
+
+        assertThat(begun.tryAcquire(1200, TimeUnit.MILLISECONDS)).isFalse();
+        assertThat(begun.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+    }
+
+    private static final class Starved implements Clock {
+        @Override
+        public Instant now() {
+            return Instant.EPOCH;
+        }
+
+        @Override
+        public <T> Timed<T> timed(Supplier<T> wait) {
+            return new Timed<>(wait.get(), Duration.ofSeconds(1));
+        }
+
+        @Override
+        public Duration lostLately() {
+            return Duration.ofMinutes(1);
+        }
+
+        @Override
+        public void pause(Duration time) {}
     }
 }
