@@ -45,7 +45,7 @@ final class Payloads {
     static ObjectNode edit(MessageCreateData message) {
         var body = whole(message, List.of());
         if (!message.isUsingComponentsV2()) {
-            body.putArray("components").addObject().put("type", TEXT).put("content", message.getContent());
+            body.withArray("components").insertObject(0).put("type", TEXT).put("content", message.getContent());
         }
         body.putArray("embeds");
         return body.putNull("content").put("flags", MessageFlag.IS_COMPONENTS_V2.getValue());

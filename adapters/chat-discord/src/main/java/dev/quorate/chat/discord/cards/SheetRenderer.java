@@ -19,6 +19,9 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// host's output always goes into components, because a notification shows only the content. Embeds are never used:
 /// Discord does not show them to everybody.
 final class SheetRenderer {
+    /// A message has five rows of five, and the link takes one row.
+    private static final int MOST_BUTTONS = 20;
+
     private SheetRenderer() {}
 
     /// Starts a message that mentions nobody.
@@ -65,7 +68,8 @@ final class SheetRenderer {
                 .setComponents(message.getComponents())
                 .mentionUsers(users);
         if (!sheet.buttons().isEmpty()) {
-            whole.addComponents(ActionRow.of(sheet.buttons().stream()
+            whole.addComponents(ActionRow.partitionOf(sheet.buttons().stream()
+                    .limit(MOST_BUTTONS)
                     .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }

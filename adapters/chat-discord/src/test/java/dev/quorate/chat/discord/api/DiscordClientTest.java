@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.chat.discord.cards.ComponentRendering;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
 import dev.quorate.core.delivery.Body;
@@ -10,7 +11,9 @@ import dev.quorate.core.delivery.ChatClient.Post;
 import dev.quorate.core.delivery.ChatClient.Upload;
 import dev.quorate.core.delivery.Key;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.network.Network;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,6 +91,28 @@ final class DiscordClientTest {
         var answer = posted(Optional.empty(), Texts.line("**Healthy**: `3` of 3\nand more"));
         posted(Optional.of(answer), Texts.line("the file"));
         assertThat(discord.thread(answer).orElseThrow().path("name").asText()).isEqualTo("Healthy: 3 of 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 7})
+    void an_edit_of_the_watchs_message_has_the_buttons_of_its_report(int buttons) {
+        var id = posted(Optional.empty(), incident(2));
+        assertThat(chatClient.update(ROOM, id, incident(buttons))).isEqualTo(new Result.Done<>(id));
+
+        var edited = discord.messages(ROOM).getLast();
+        assertThat(edited.findValues("custom_id")).hasSize(buttons);
+        assertThat(Payloads.text(edited)).contains("prod is degraded");
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    private static MessageCreateData incident(int buttons) {
+        var report = Report.of(List.of(Report.Row.headline("prod is degraded.")))
+                .offering(IntStream.range(0, buttons)
+                        .mapToObj(n -> "restart member m" + n)
+                        .toList());
+        return new ComponentRendering()
+                .line(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
+                .message();
     }
 
     @Test
