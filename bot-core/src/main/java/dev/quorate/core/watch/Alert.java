@@ -16,4 +16,8 @@ public record Alert(String fingerprint, boolean firing, Instant startsAt, Map<St
     public String name() {
         return labels.getOrDefault("alertname", "");
     }
+
+    boolean isAboutEtcd() {
+        return AlertText.isAboutEtcd(name(), labels.getOrDefault("job", ""));
+    }
 }

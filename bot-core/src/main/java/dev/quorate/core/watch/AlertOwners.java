@@ -69,7 +69,8 @@ final class AlertOwners {
         var namesOthers = labels(alert, NAMING_HOSTS).findAny().isPresent();
         return clusters.size() == 1
                         && !namesOthers
-                        && alert.name().toLowerCase(Locale.ROOT).contains("etcd")
+                        && (alert.isAboutEtcd()
+                                || alert.name().toLowerCase(Locale.ROOT).contains("etcd"))
                 ? Optional.of(clusters.getFirst().inventory().name())
                 : Optional.empty();
     }

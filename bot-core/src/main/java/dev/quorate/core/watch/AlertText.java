@@ -25,14 +25,35 @@ final class AlertText {
     private static final Pattern OF_SPACE = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
     private static final Pattern OF_LOAD = Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");
     /// These have words in common with the others, but etcd's own figures cannot clear them.
-    private static final Pattern UNSEEN = Pattern.compile("filesystem|volume|diskspace|outofdisk|backup|snapshot");
+    private static final Pattern UNSEEN =
+            Pattern.compile("filesystem|volume|diskspace|outofdisk|backup|snapshot|exporter|operator|proxy");
+
+    private static final Pattern ETCD_NAME = Pattern.compile("(kube|kubernetes|k8s)?etcd.*");
+    private static final Pattern ETCD_JOB = Pattern.compile("(kube|kubernetes|k8s)?etcd(server|metrics)?");
+    /// Rules for any scrape, and etcd's own from before they had a prefix.
+    private static final Pattern NAMES_NO_PROGRAM =
+            Pattern.compile("(target|instance)down|insufficientmembers|noleader|(grpc|http)requestsslow"
+                    + "|highnumberof(leaderchanges|failed.*)|high(fsync|commit)durations");
 
     private static final int QUOTED = 5;
 
     private AlertText() {}
 
+    /// The job alone proves nothing: one that is named after etcd may scrape other programs on its hosts.
+    static boolean isAboutEtcd(String alertName, String job) {
+        var name = normalized(alertName);
+        return ETCD_NAME.matcher(name).matches()
+                || (NAMES_NO_PROGRAM.matcher(name).matches()
+                        && ETCD_JOB.matcher(normalized(job)).matches());
+    }
+
+    private static String normalized(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    }
+
+    /// Of an alert that is about etcd.
     static Topic topic(String alertName) {
-        var name = alertName.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        var name = normalized(alertName);
         if (UNSEEN.matcher(name).find()) {
             return OTHER;
         }
@@ -66,7 +87,7 @@ final class AlertText {
                 topic.equals(OTHER)
                         ? SOURCE + " has an alert for " + seen.name() + " that I cannot check."
                         : StateLine.of(seen, sight.findings())));
-        rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, seen)));
+        rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, alerts, seen)));
         alerts.stream()
                 .limit(QUOTED)
                 .map(alert -> Stream.of(alert.name(), alert.host(), alert.summary())
@@ -74,7 +95,10 @@ final class AlertText {
                         .collect(Collectors.joining("  ")))
                 .distinct()
                 .forEach(line -> rows.add(Report.Row.quote(line)));
-        if (topic.equals(Topic.MEMBERS)) {
+        if (topic.equals(OTHER)) {
+            return Report.of(rows);
+        }
+        if (topic.equals(Topic.MEMBERS) && !mayMeanPeers(alerts)) {
             rows.add(Report.Row.text("Restart nothing. Prometheus' page /targets shows the error of each scrape."));
             return Report.of(rows);
         }
@@ -117,11 +141,18 @@ final class AlertText {
         return alert.name().toLowerCase(Locale.ROOT).contains("leader");
     }
 
-    private static String check(Topic topic, ClusterState seen) {
+    /// `etcdMembersDown` also counts the members to which their peers fail to send.
+    private static boolean mayMeanPeers(List<Firing> alerts) {
+        return alerts.stream().anyMatch(alert -> normalized(alert.name()).endsWith("membersdown"));
+    }
+
+    private static String check(Topic topic, List<Firing> alerts, ClusterState seen) {
         if (topic.equals(Topic.MEMBERS) && seen.health() instanceof ClusterHealth.Clear clear) {
             var count = clear.members().size();
             return (count == 1 ? "The only member answers me" : "All " + count + " answer me and have a leader")
-                    + ", so its scrape fails, or has old targets.";
+                    + (mayMeanPeers(alerts)
+                            ? ". Either its scrape fails, or some members cannot reach each other."
+                            : ", so its scrape fails, or has old targets.");
         }
         if (topic.equals(Topic.SPACE)) {
             return size(seen);
@@ -136,7 +167,7 @@ final class AlertText {
         }
         return topic.equals(Topic.CERTIFICATES)
                 ? "I see no certificate on the client ports that expires soon. It may mean another one."
-                : "All members answer me.";
+                : "I pass it on unchecked.";
     }
 
     private static String size(ClusterState seen) {

@@ -9,6 +9,7 @@ import java.util.List;
 /// - `heard`: when it was last sent
 /// - `confirmed`: the watch has seen trouble of its kind. An alert outlasts its cause by minutes, and must not be
 ///   called false then.
+/// - `aboutEtcd`: only such an alert is judged. Rows of older releases lack it.
 record Firing(
         String fingerprint,
         String name,
@@ -16,19 +17,27 @@ record Firing(
         String summary,
         Instant startsAt,
         Instant heard,
-        boolean confirmed) {
+        boolean confirmed,
+        boolean aboutEtcd) {
 
     Topic topic() {
-        return AlertText.topic(name);
+        return aboutEtcd ? AlertText.topic(name) : AlertText.OTHER;
     }
 
     Firing asConfirmed() {
-        return new Firing(fingerprint, name, host, summary, startsAt, heard, true);
+        return new Firing(fingerprint, name, host, summary, startsAt, heard, true, aboutEtcd);
     }
 
     List<String> row() {
         return List.of(
-                fingerprint, name, host, summary, startsAt.toString(), heard.toString(), String.valueOf(confirmed));
+                fingerprint,
+                name,
+                host,
+                summary,
+                startsAt.toString(),
+                heard.toString(),
+                String.valueOf(confirmed),
+                String.valueOf(aboutEtcd));
     }
 
     static Firing of(List<String> row) {
@@ -39,6 +48,7 @@ record Firing(
                 row.get(3),
                 Instant.parse(row.get(4)),
                 Instant.parse(row.get(5)),
-                Boolean.parseBoolean(row.get(6)));
+                Boolean.parseBoolean(row.get(6)),
+                row.size() > 7 ? Boolean.parseBoolean(row.get(7)) : AlertText.isAboutEtcd(row.get(1), ""));
     }
 }

@@ -2,7 +2,9 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Journal;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +13,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The alerts that fire for one cluster. They are in the store before their sender gets its answer.
+/// The alerts that fire for one cluster. They are in the store before their sender gets its answer. While the
+/// store fails, they are kept in memory.
 final class FiringAlerts {
 
     private static final Logger LOG = LoggerFactory.getLogger(FiringAlerts.class);
@@ -23,6 +26,7 @@ final class FiringAlerts {
     private final ClusterName cluster;
     private final String page;
     private final Surroundings around;
+    private final Object writing = new Object();
     private Optional<List<Firing>> kept = Optional.empty();
     private boolean hasDropped;
 
@@ -32,21 +36,26 @@ final class FiringAlerts {
         this.around = around;
     }
 
-    /// Returns whether any alert is new.
-    synchronized boolean take(List<Alert> alerts, Function<Alert, String> host) {
+    /// Returns whether any alert is new. If the store cannot be written, it takes them and throws.
+    boolean take(List<Alert> alerts, Function<Alert, String> host) {
+        var anyNew = merge(alerts, host);
+        store();
+        return anyNew;
+    }
+
+    private synchronized boolean merge(List<Alert> alerts, Function<Alert, String> host) {
         var all = new LinkedHashMap<String, Firing>();
-        now().forEach(firing -> all.put(firing.fingerprint(), firing));
+        current().forEach(firing -> all.put(firing.fingerprint(), firing));
         var anyNew = false;
         for (var alert : alerts) {
             var key = cut(alert.fingerprint());
             var known = Optional.ofNullable(all.get(key));
-            var same = known.filter(old -> old.startsAt().equals(alert.startsAt()));
-            if (known.filter(old -> old.startsAt().isAfter(alert.startsAt())).isPresent()) {
-                continue;
-            }
+            // The start moves back when a second Prometheus, which noticed it earlier, sends the same alert.
+            var same = known.filter(old -> !alert.startsAt().isAfter(old.startsAt()));
+            var aboutEtcd = alert.isAboutEtcd();
             if (!alert.firing()) {
                 all.remove(key);
-            } else if (known.isPresent() || all.size() < MOST) {
+            } else if (known.isPresent() || hasRoom(all.values(), aboutEtcd)) {
                 anyNew |= same.isEmpty();
                 all.put(
                         key,
@@ -57,18 +66,34 @@ final class FiringAlerts {
                                 cut(alert.summary()),
                                 alert.startsAt(),
                                 around.clock().now(),
-                                same.filter(Firing::confirmed).isPresent()));
+                                same.filter(Firing::confirmed).isPresent(),
+                                aboutEtcd));
             } else if (!hasDropped) {
                 hasDropped = true;
                 LOG.warn("{} has {} alerts, so I drop {} and further ones", cluster, MOST, cut(alert.name()));
             }
         }
         hasDropped &= all.size() >= MOST;
-        store(List.copyOf(all.values()));
+        kept = Optional.of(List.copyOf(all.values()));
         return anyNew;
     }
 
-    synchronized List<Firing> now() {
+    /// The alerts of other programs must not crowd out etcd's.
+    private static boolean hasRoom(Collection<Firing> all, boolean aboutEtcd) {
+        return all.stream().filter(firing -> firing.aboutEtcd() == aboutEtcd).count() < MOST;
+    }
+
+    /// Empty until the store could be read once.
+    List<Firing> now() {
+        try {
+            return current();
+        } catch (Journal.JournalException e) {
+            LOG.debug("the alerts of {} cannot be read: {}", cluster, e.getMessage());
+            return List.of();
+        }
+    }
+
+    private synchronized List<Firing> current() {
         if (kept.isEmpty()) {
             kept = Optional.of(
                     around.notebook().read(page).stream().map(Firing::of).toList());
@@ -79,19 +104,30 @@ final class FiringAlerts {
                 .toList();
     }
 
-    synchronized void confirm(Predicate<Firing> borneOut) {
-        var before = now();
-        var after = before.stream()
-                .map(firing -> borneOut.test(firing) ? firing.asConfirmed() : firing)
-                .toList();
-        if (!after.equals(before)) {
-            store(after);
+    void confirm(Predicate<Firing> borneOut) {
+        try {
+            if (markConfirmed(borneOut)) {
+                store();
+            }
+        } catch (Journal.JournalException e) {
+            LOG.debug("the alerts of {} cannot be stored: {}", cluster, e.getMessage());
         }
     }
 
-    private void store(List<Firing> all) {
-        around.notebook().write(page, all.stream().map(Firing::row).toList());
-        kept = Optional.of(all);
+    private synchronized boolean markConfirmed(Predicate<Firing> borneOut) {
+        var before = current();
+        var after = before.stream()
+                .map(firing -> borneOut.test(firing) ? firing.asConfirmed() : firing)
+                .toList();
+        kept = Optional.of(after);
+        return !after.equals(before);
+    }
+
+    /// Has a lock of its own, so that a delivery that waits for the store holds up no reader.
+    private void store() {
+        synchronized (writing) {
+            around.notebook().write(page, current().stream().map(Firing::row).toList());
+        }
     }
 
     private static String cut(String text) {

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.watch.Alert;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class AlertsTest {
@@ -154,7 +156,46 @@ final class AlertsTest {
         assertThat(bot.message().text())
                 .startsWith("Prometheus has an alert for prod that I cannot check.")
                 .contains(name)
-                .endsWith("diagnose");
+                .doesNotContain("answer me");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PostgresDown", "PatroniDown", "PatroniEtcdUnreachable", "NodeSystemdServiceFailed"})
+    void an_alert_on_another_program_gets_no_verdict_and_no_advice(String name) throws InterruptedException {
+        var labels = Map.of("alertname", name, "instance", "etcd-1:9100", "job", "etcd");
+        bot.watch()
+                .take(Optional.of(new ClusterName("prod")), List.of(new Alert("f", true, bot.clock.now(), labels, "")));
+        bot.restarts();
+        bot.seconds(10);
+
+        assertThat(bot.message().text())
+                .contains("`" + name + "`. I pass it on unchecked.")
+                .doesNotContain("healthy", "answer me", "scrape", "Restart", "diagnose");
+        assertThat(bot.message().calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kube-etcd, its scrape fails", "etcd-nodes, unchecked", "postgres, unchecked"})
+    void the_job_decides_if_the_name_fits_any_program(String job, String said) throws InterruptedException {
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "TargetDown", "job", job, "cls", "prod"), ""));
+        bot.restarts();
+        bot.seconds(60);
+        assertThat(bot.message().text()).contains(said);
+    }
+
+    @Test
+    void members_down_may_mean_the_links_between_them() throws InterruptedException {
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown"), ""));
+        assertThat(bot.message().text()).contains("cannot reach each other").endsWith("diagnose");
+    }
+
+    @Test
+    void an_alert_ends_although_its_start_has_moved_back() throws InterruptedException {
+        var since = bot.clock.now();
+        sends(down(1, true, since));
+        sends(down(1, false, since.minusSeconds(7)));
+        bot.seconds(60);
+        assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
     }
 
     @Test

@@ -1,0 +1,75 @@
+package dev.quorate.core.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.SettableClock;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class FiringAlertsTest {
+    private final Outbox outbox = new MemoryJournal().store().outbox();
+
+    private static FiringAlerts alertsIn(Outbox store) {
+        return new FiringAlerts(
+                new ClusterName("prod"),
+                new Surroundings(
+                        seen -> seen,
+                        _ -> List.of(),
+                        _ -> Planner.NONE,
+                        (_, _) -> {},
+                        new Notebook(store),
+                        new Roster(Map.of()),
+                        new SettableClock(Instant.EPOCH)));
+    }
+
+    private static Alert alert(String name) {
+        return new Alert(name, true, Instant.EPOCH, Map.of("alertname", name), "");
+    }
+
+    @Test
+    void rows_of_older_releases_are_sorted_by_their_names() {
+        var at = Instant.EPOCH.toString();
+        new Notebook(outbox)
+                .write(
+                        "alerts/prod",
+                        List.of(
+                                List.of("a", "etcdNoLeader", "", "", at, at, "true"),
+                                List.of("b", "PostgresDown", "", "", at, at, "false")));
+        assertThat(alertsIn(outbox).now()).extracting(Firing::topic).containsExactly(Topic.MEMBERS, AlertText.OTHER);
+    }
+
+    @Test
+    void other_programs_leave_room_for_etcd() {
+        var alerts = alertsIn(outbox);
+        alerts.take(IntStream.range(0, 200).mapToObj(n -> alert("Postgres" + n)).toList(), _ -> "");
+        assertThat(alerts.take(List.of(alert("etcdNoLeader")), _ -> "")).isTrue();
+        assertThat(alerts.now()).hasSize(51);
+    }
+
+    @Test
+    void alerts_are_kept_in_memory_while_the_disk_is_full() {
+        var alerts = alertsIn((Outbox) Proxy.newProxyInstance(
+                Outbox.class.getClassLoader(), new Class<?>[] {Outbox.class}, (_, method, given) -> {
+                    if (method.getName().equals("delivered")) {
+                        throw new Journal.JournalException("the disk is full", new IOException());
+                    }
+                    return method.invoke(outbox, given);
+                }));
+        assertThatThrownBy(() -> alerts.take(List.of(alert("etcdNoLeader")), _ -> ""))
+                .isInstanceOf(Journal.JournalException.class);
+        alerts.confirm(_ -> true);
+        assertThat(alerts.now()).singleElement().matches(Firing::confirmed);
+    }
+}
