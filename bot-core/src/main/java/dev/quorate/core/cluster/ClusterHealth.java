@@ -52,6 +52,11 @@ public sealed interface ClusterHealth permits Picture {
             return members.stream().filter(member -> member.hasPeerUrl(peerUrl)).findFirst();
         }
 
+        /// Whether a member with this status knows the cluster's leader and term.
+        public boolean isFollowedBy(EndpointView.Status status) {
+            return status.leader().equals(leader) && status.term() == term;
+        }
+
         /// Returns a copy with this member as the leader.
         public Clear ledBy(MemberId other) {
             return new Clear(id, members, other, term, revision, alarms, health, agreeing);

@@ -82,7 +82,17 @@ record Unexplained(ClusterState seen, List<Finding> found) {
     }
 
     private Finding down(Address host, String name, String why) {
-        var finding = DOWN.on(host, name + " is down, and I do not know why.").shownBy(Clue.read(seen.at(), why));
+        var isApart = seen.health() instanceof ClusterHealth.Clear clear
+                && seen.answered().stream()
+                        .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
+        var finding = DOWN.on(
+                        host,
+                        name
+                                + (isApart
+                                        ? " answers, but does not follow the leader. Either an election is going on,"
+                                                + " or it is cut off."
+                                        : " is down, and I do not know why."))
+                .shownBy(Clue.read(seen.at(), why));
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(withoutLogin(host))
                     .curedBy(new Cure.ByHand(

@@ -122,7 +122,20 @@ public final class Observer {
     /// All endpoints and no host.
     public ClusterState lookAtEndpoints() throws InterruptedException {
         var seen = once(List.of(), Set.of());
-        return isLed(seen) ? once(List.of(), Set.of()) : seen;
+        return isLed(seen) || spansElection(seen) ? once(List.of(), Set.of()) : seen;
+    }
+
+    /// Whether the cluster has a quorum, but a member that answers seems down only by the leader or term that it names.
+    /// Members are not read at one moment. A member that is cut off stays so, and is therefore not waited for.
+    private static boolean spansElection(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                && seen.answered().stream()
+                        .map(EndpointView.Answered::status)
+                        .filter(status -> clear.member(status.memberId())
+                                .filter(member -> member.started() && !clear.healthy(member))
+                                .isPresent())
+                        .anyMatch(status -> !clear.isFollowedBy(status)
+                                || seen.answeringAs(clear.leader()).isEmpty());
     }
 
     /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time for
@@ -171,6 +184,10 @@ public final class Observer {
         for (var looks = 1; mayPass(seen, looks, elected); looks++) {
             clock.pause(BETWEEN);
             seen = once(focus, visited);
+        }
+        if (spansElection(seen)) {
+            clock.pause(BETWEEN);
+            return once(focus, visited);
         }
         return seen;
     }

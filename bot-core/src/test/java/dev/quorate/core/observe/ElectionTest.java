@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /// Tests a look during an election, just after the previous leader was killed.
@@ -53,6 +57,46 @@ final class ElectionTest {
                                 view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late")
                         : view);
         assertThat(look(cold)).isInstanceOf(ClusterHealth.Clear.class);
+    }
+
+    @Test
+    void a_member_that_was_read_before_the_election_is_read_again() throws Exception {
+        assertThat(Findings.in(withOldTerm(1).look(List.of()))).noneMatch(Finding::matters);
+        assertThat(Findings.in(withOldTerm(1).lookAtEndpoints())).noneMatch(Finding::matters);
+    }
+
+    @Test
+    void a_member_that_stays_in_another_term_is_not_waited_for_and_not_called_down() throws Exception {
+        assertThat(Findings.in(withOldTerm(99).look(List.of())).getFirst().summary())
+                .contains("does not follow the leader");
+        assertThat(clock.now()).isBefore(BEGUN.plusSeconds(1));
+    }
+
+    private Observer withOldTerm(int answers) {
+        var left = new AtomicInteger(answers);
+        var etcd = new AlteredEtcd(
+                cluster,
+                view -> view instanceof EndpointView.Answered(var url, var evidence, var was, var reading)
+                                && url.host().endsWith(".2")
+                                && left.getAndDecrement() > 0
+                        ? new EndpointView.Answered(
+                                url,
+                                evidence,
+                                new EndpointView.Status(
+                                        was.clusterId(),
+                                        was.memberId(),
+                                        was.version(),
+                                        MemberId.NOBODY,
+                                        was.term() - 1,
+                                        was.raftIndex(),
+                                        was.appliedIndex(),
+                                        was.dbBytes(),
+                                        was.dbInUseBytes(),
+                                        false,
+                                        was.revision()),
+                                reading)
+                        : view);
+        return new Observer(new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), clock);
     }
 
     private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
