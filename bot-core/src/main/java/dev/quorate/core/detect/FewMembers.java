@@ -48,7 +48,11 @@ final class FewMembers implements Detector {
                             + seen.endpoints().size() + " endpoints, and "
                             + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left.")
                     .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
-                            + " stops the cluster.")
+                            + " stops the cluster."
+                            + (seen.lineage().heldDown().isEmpty()
+                                    ? " If the others were removed on purpose, take them out of `endpoints` in my"
+                                            + " configuration."
+                                    : ""))
                     .curedBy(cures(outside, clear, seen)));
         }
         var leftOut =

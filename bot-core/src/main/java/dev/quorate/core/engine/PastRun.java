@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored
 ///   cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
+/// - `hosts`: those of its plan, unless an abort has given them back to the cluster that served before
 /// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
 /// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
@@ -71,10 +72,23 @@ record PastRun(
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
                         || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
-                plan.focus().stream().map(HostFocus::address).toList(),
+                gaveBackServingCluster(run)
+                        ? List.of()
+                        : plan.focus().stream().map(HostFocus::address).toList(),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at());
+    }
+
+    /// Only the restore of a cluster that serves begins with a snapshot.
+    private static boolean gaveBackServingCluster(Progress run) {
+        var plan = run.request().plan();
+        return plan.makesItAnew()
+                && plan.step(1).action() instanceof Action.SaveSnapshot
+                && run.state() == RunState.FAILED
+                && run.mark().isBack()
+                && run.left().isEmpty()
+                && !leavesMajorityStarted(run);
     }
 
     /// A restore that was given up is not undone once its members may have elected a leader.

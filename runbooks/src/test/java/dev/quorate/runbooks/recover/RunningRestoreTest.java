@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
@@ -179,6 +181,20 @@ class RunningRestoreTest {
         assertThat(restores(RESTORE + " lost 10.0.1.3").text())
                 .startsWith("done: ")
                 .contains("Set `endpoints` in my configuration to these hosts: 10.0.1.1, 10.0.1.2.");
+    }
+
+    @Test
+    void a_removal_by_hand_is_not_blamed_on_an_aborted_restore() throws InterruptedException {
+        writesUntil(11, () -> bot.stops("bob"));
+        restores(RESTORE);
+        aborts();
+        bot.clock.pause(Duration.ofMinutes(1));
+
+        var third = (EndpointView.Answered) bot.cluster.look(Scene.client(3), Duration.ofSeconds(1));
+        var _ = bot.cluster.call(
+                new EtcdCall.Remove(third.status().memberId()), Scene.client(1), Duration.ofSeconds(1));
+
+        assertThat(bot.answer("alice", "diagnose")).contains("2 voters").doesNotContain("A plan of mine");
     }
 
     @Test
