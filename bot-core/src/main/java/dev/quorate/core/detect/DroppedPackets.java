@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.PeerConnection;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -46,6 +47,11 @@ final class DroppedPackets implements Detector {
         Patient victim() {
             return (to.serves() && !from.serves()) || (to.leads() && from.serves()) ? from : to;
         }
+
+        /// The kernel retransmits for minutes after an outage. A member that has all entries, or gets them, is past it.
+        boolean holdsUpEntries() {
+            return !victim().serves() && victim().gained(Metric.COMMITTED) == 0;
+        }
     }
 
     @Override
@@ -58,6 +64,7 @@ final class DroppedPackets implements Detector {
         var known = new HashSet<Address>();
         return Patient.all(seen).stream()
                 .flatMap(from -> from.others().stream().flatMap(to -> stuck(from, to).stream()))
+                .filter(Stuck::holdsUpEntries)
                 .filter(stuck -> known.add(stuck.victim().host()))
                 .map(DroppedPackets::finding)
                 .toList();
@@ -102,7 +109,8 @@ final class DroppedPackets implements Detector {
                 .curedBy(new Cure.ByHand(
                         "On " + from
                                 + ", lower the size after -s until this ping gets answers. Then lower the MTU of both"
-                                + " hosts by as much, or repair the link.",
+                                + " hosts by as much, or repair the link. If even -s 56 gets none, ICMP is blocked:"
+                                + " ask who runs the network for its MTU.",
                         "ping -c 3 -M do -s " + payload + " " + connection.peer()));
     }
 }

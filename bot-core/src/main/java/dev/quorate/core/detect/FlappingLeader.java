@@ -1,7 +1,6 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -33,23 +32,21 @@ final class FlappingLeader implements Detector {
         var members = Patient.all(seen);
         var leadership = new Leadership(seen);
         var elections = leadership.elections();
-        var goesOn =
-                members.stream().anyMatch(member -> member.gained(Metric.LEADER_CHANGES) >= TOO_MANY_BETWEEN_SAMPLES);
+        var goesOn = leadership.betweenSamples() >= TOO_MANY_BETWEEN_SAMPLES;
         if (elections < (goesOn ? TOO_MANY_BETWEEN_SAMPLES : TOO_MANY)
                 || members.stream().noneMatch(Patient::answers)
                 // A member that has crashed explains past elections, and has a finding of its own.
                 || (!goesOn && members.stream().anyMatch(member -> member.unit().isPresent() && !member.runs()))
                 || members.stream().anyMatch(member -> SlowDisk.ails(member) || StarvedCpu.ails(member))
-                || !new SlowNetwork().in(seen).isEmpty()) {
+                || new SlowNetwork().in(seen).stream().anyMatch(Finding::matters)) {
             return List.of();
         }
         var last = leadership.lastElection();
-        var calm = !goesOn
-                && !last.isEmpty()
-                && last.getFirst().at().isBefore(seen.at().minus(Patient.LATELY));
+        var calm = leadership.isCalm();
         var old = seen.answered().stream()
                 .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
-        return List.of(FLAPS.inCluster("The leader keeps changing." + leadership.unrest())
+        return List.of(FLAPS.inCluster(
+                        (calm ? "The leader has changed often." : "The leader keeps changing.") + leadership.unrest())
                 .as(calm ? Severity.NOTE : Severity.WARNING)
                 .shownBy(last)
                 .meaning("Requests fail during each election. I see no slow disk, CPU or network right now.")

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import java.time.Duration;
@@ -33,19 +32,39 @@ record Leadership(ClusterState seen) {
         var logged = terms(ELECTED).stream()
                 .filter(term -> !handedOver.contains(term - 1))
                 .count();
-        var counted =
-                Patient.all(seen).stream().mapToLong(Leadership::counted).max().orElse(0);
+        var counted = Patient.all(seen).stream().mapToLong(this::counted).max().orElse(0);
         return Math.max(logged, counted - handedOver.size());
     }
 
     /// The counter begins at the member's start, and counts the first leader that it sees.
-    private static long counted(Patient member) {
-        var young = member.vitals()
-                .latest()
-                .flatMap(Metrics::started)
-                .filter(started -> started.isAfter(member.hostTime().minus(SPAN)))
+    private long counted(Patient member) {
+        var isYoungest = member.started()
+                .filter(started -> started.isAfter(member.hostTime().minus(SPAN))
+                        && !started.plus(SETTLING).isBefore(settled()))
                 .isPresent();
-        return young ? member.now(Metric.LEADER_CHANGES).orElse(0L) - 1 : member.gained(Metric.LEADER_CHANGES);
+        return isYoungest ? member.now(Metric.LEADER_CHANGES).orElse(0L) - 1 : gained(member);
+    }
+
+    long betweenSamples() {
+        return Patient.all(seen).stream().mapToLong(this::gained).max().orElse(0);
+    }
+
+    private long gained(Patient member) {
+        return member.wasSampledAfter(settled()) ? member.gained(Metric.LEADER_CHANGES) : 0;
+    }
+
+    /// Whether the leader has stayed for longer than the elections went on: for one to five minutes.
+    boolean isCalm() {
+        var times = lines(ELECTED).map(LogLine::at).sorted().toList();
+        return betweenSamples() == 0
+                && (times.isEmpty()
+                        || times.getLast()
+                                .plusSeconds(Math.clamp(
+                                        Duration.between(times.getFirst(), times.getLast())
+                                                .toSeconds(),
+                                        60,
+                                        Patient.LATELY.toSeconds()))
+                                .isBefore(seen.at()));
     }
 
     List<Clue> lastElection() {
@@ -61,12 +80,16 @@ record Leadership(ClusterState seen) {
     }
 
     /// Elections from before the last member had started and settled are explained by that start.
-    private Stream<LogLine> lines(Pattern pattern) {
-        var settled = Patient.all(seen).stream()
-                .flatMap(member -> member.vitals().latest().flatMap(Metrics::started).stream())
+    private Instant settled() {
+        return Patient.all(seen).stream()
+                .flatMap(member -> member.started().stream())
                 .max(Instant::compareTo)
                 .map(started -> started.plus(SETTLING))
                 .orElse(Instant.MIN);
+    }
+
+    private Stream<LogLine> lines(Pattern pattern) {
+        var settled = settled();
         return Patient.all(seen).stream()
                 .flatMap(member -> member.logged(pattern, SPAN).stream())
                 .filter(line -> line.at().isAfter(settled));

@@ -169,4 +169,16 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
                 })
                 .orElse("--" + flag);
     }
+
+    Optional<Instant> started() {
+        return vitals().latest().flatMap(Metrics::started);
+    }
+
+    /// Whether its first sample was taken after this time of its host's clock.
+    boolean wasSampledAfter(Instant time) {
+        return vitals().samples().stream()
+                .allMatch(sample -> sample.at()
+                        .plus(Duration.between(seen.at(), hostTime()))
+                        .isAfter(time));
+    }
 }

@@ -33,6 +33,7 @@ final class SlowDisk implements Detector {
     private static final Duration STALL = Duration.ofSeconds(1);
     private static final Duration TOO_SLOW = Duration.ofMillis(128);
     private static final Duration NOTICEABLE = Duration.ofMillis(32);
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
     private static final int REPEATED = 3;
     private static final int ENOUGH_SYNCS = 5;
     private static final int TIMES_THE_OTHERS = 16;
@@ -59,7 +60,7 @@ final class SlowDisk implements Detector {
         var slow = Patient.all(seen).stream().filter(SlowDisk::ails).count();
         var most = 2 * slow >= seen.endpoints().size();
         return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
-                .as(seen.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL)
+                .as(severity(member))
                 .shownBy(evidence(member))
                 .meaning((most || member.leads() ? "Writes are slow or time out." : "Clients of this member wait.")
                         + new Leadership(seen).unrest()
@@ -79,9 +80,23 @@ final class SlowDisk implements Detector {
                                 : List.of());
     }
 
+    /// Stalls that have ended and have cost no leader, as during a defragmentation, are only a note.
+    private static Severity severity(Patient member) {
+        if (member.serves()
+                && member.logged(STALLED, JUST_NOW).isEmpty()
+                && evidence(member, List.of()).isEmpty()
+                && new Leadership(member.seen()).isCalm()) {
+            return Severity.NOTE;
+        }
+        return member.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL;
+    }
+
     private static List<Clue> evidence(Patient member) {
+        return evidence(member, member.logged(STALLED));
+    }
+
+    private static List<Clue> evidence(Patient member, List<LogLine> lines) {
         var clues = new ArrayList<Clue>();
-        var lines = member.logged(STALLED);
         stalls(member, lines)
                 .or(() -> slow(member, Metric.WAL_FSYNC, "fsyncs of its log"))
                 .or(() -> slow(member, Metric.BACKEND_COMMIT, "commits of its database"))

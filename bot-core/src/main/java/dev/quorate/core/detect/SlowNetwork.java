@@ -3,9 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -35,11 +33,17 @@ final class SlowNetwork implements Detector {
     private static final Pattern DROPPED = Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
     private static final Pattern LOST = Pattern.compile("lost (?:the )?TCP streaming connection");
 
+    private static final Pattern RECONNECTED =
+            Pattern.compile("established (?:a )?TCP streaming connection|became active");
+
     /// One break, as at a restart, ends four streams.
     private static final int SEVERAL_BREAKS = 10;
 
     private static final int ROUND_TRIPS_PER_TIMEOUT = 10;
     private static final Duration JUST_NOW = Duration.ofMinutes(1);
+
+    /// What was queued during an outage is sent within this time after it.
+    private static final Duration DRAINING = Duration.ofSeconds(2);
 
     @Override
     public List<Code> codes() {
@@ -56,15 +60,19 @@ final class SlowNetwork implements Detector {
         for (var at = 0; at < members.size(); at++) {
             var one = members.get(at);
             for (var other : members.subList(at + 1, members.size())) {
-                evidence(one, other)
-                        .or(() -> evidence(other, one))
-                        .ifPresent(clue -> links.add(new Link(one, other, clue)));
+                breaks(one, other)
+                        .or(() -> breaks(other, one))
+                        .map(clue -> new Link(one, other, clue, false))
+                        .or(() -> roundTrips(one, other)
+                                .or(() -> roundTrips(other, one))
+                                .map(clue -> new Link(one, other, clue, isQuick(one) && isQuick(other))))
+                        .ifPresent(links::add);
             }
         }
         return links.isEmpty() ? List.of() : List.of(finding(links, members));
     }
 
-    private record Link(Patient one, Patient other, Clue clue) {
+    private record Link(Patient one, Patient other, Clue clue, boolean isQuickNow) {
         List<Patient> ends() {
             return List.of(one, other);
         }
@@ -82,10 +90,14 @@ final class SlowNetwork implements Detector {
                                 + link.other().host())
                         .toList())
                 + ".";
+        var isQuickNow = links.stream().allMatch(Link::isQuickNow);
         return common.map(member -> SLOW.on(member.host(), summary).curedBy(Leadership.awayFrom(member)))
                 .orElseGet(() -> SLOW.inCluster(summary))
+                .as(isQuickNow ? Severity.NOTE : Severity.WARNING)
                 .shownBy(links.stream().map(Link::clue).limit(3).toList())
-                .meaning("Writes and quorum reads that cross it wait."
+                .meaning((isQuickNow
+                                ? "Quorum reads are quick now, so this may be over."
+                                : "Writes and quorum reads that cross it wait.")
                         + new Leadership(first.one().seen()).unrest())
                 .curedBy(new Cure.ByHand(
                         "Measure it from " + first.one().host() + ". If ping is quick and loses nothing, suspect a"
@@ -95,13 +107,21 @@ final class SlowNetwork implements Detector {
                         "ping -c 20 " + first.other().host()));
     }
 
-    private static Optional<Clue> evidence(Patient from, Patient to) {
-        var peer = to.id().orElseThrow();
-        return roundTrips(from, to, peer).or(() -> breaks(from, to, peer));
+    /// etcd reports a moving average, which one probe that hung in an outage keeps high for minutes. A read through the
+    /// quorum takes a round trip to the leader now.
+    private static boolean isQuick(Patient member) {
+        return member.serves()
+                && member.view()
+                                .evidence()
+                                .took()
+                                .multipliedBy(ROUND_TRIPS_PER_TIMEOUT)
+                                .compareTo(electionTimeout(member))
+                        < 0;
     }
 
     /// etcd measures a round trip only every 30 s, so few windows have one.
-    private static Optional<Clue> roundTrips(Patient from, Patient to, MemberId peer) {
+    private static Optional<Clue> roundTrips(Patient from, Patient to) {
+        var peer = to.id().orElseThrow();
         var limit = electionTimeout(from).dividedBy(ROUND_TRIPS_PER_TIMEOUT);
         var all = from.vitals().latest().map(sample -> sample.timesOf(Metric.ROUND_TRIP, peer));
         var recent = from.vitals()
@@ -119,21 +139,28 @@ final class SlowNetwork implements Detector {
                 : Optional.empty();
     }
 
-    /// Lines from before the peer's start tell of its restart, and nothing of the network.
-    private static Optional<Clue> breaks(Patient from, Patient to, MemberId peer) {
+    /// Lines from before the peer's start tell of its restart, and nothing of the network. Messages that were lost
+    /// before the members connected again tell of an outage that is over.
+    private static Optional<Clue> breaks(Patient from, Patient to) {
+        var peer = to.id().orElseThrow();
         var settled = Stream.of(from, to)
-                .map(member -> member.vitals()
-                        .latest()
-                        .flatMap(Metrics::started)
-                        .map(at -> at.plusSeconds(15))
-                        .orElse(Instant.MAX))
+                .map(member -> member.started().map(at -> at.plusSeconds(15)).orElse(Instant.MAX))
                 .max(Instant::compareTo)
                 .orElseThrow();
         Predicate<LogLine> counts =
                 line -> line.at().isAfter(settled) && line.text().contains(peer.hex());
-        return Stream.of(from.logged(DROPPED, JUST_NOW), from.logged(LOST))
+        var reconnected = from.logged(RECONNECTED).stream()
+                .filter(counts)
+                .map(line -> line.at().plus(DRAINING))
+                .max(Instant::compareTo)
+                .orElse(settled);
+        var dropped = from.logged(DROPPED, JUST_NOW).stream()
+                .filter(line -> line.at().isAfter(reconnected))
+                .toList();
+        return Stream.of(dropped, from.logged(LOST))
                 .map(lines -> lines.stream().filter(counts).toList())
-                .filter(lines -> lines.size() >= SEVERAL_BREAKS)
+                .filter(lines -> lines.size() >= SEVERAL_BREAKS
+                        && lines.getLast().at().plus(JUST_NOW).isAfter(from.hostTime()))
                 .findFirst()
                 .map(lines -> Clue.logged(lines.getLast()))
                 .or(() -> from.vitals()
@@ -142,7 +169,9 @@ final class SlowNetwork implements Detector {
                         .filter(failed -> failed >= SEVERAL_BREAKS
                                 && from.serves()
                                 && to.serves()
-                                && settled.isBefore(from.hostTime()))
+                                && from.wasSampledAfter(settled)
+                                && from.twice(sample ->
+                                        sample.of(Metric.ACTIVE_PEERS, peer).orElse(1L) > 0))
                         .map(failed -> from.measured(failed + " messages from " + from.host() + " to " + to.host()
                                 + " were lost in the last " + from.window() + ".")));
     }

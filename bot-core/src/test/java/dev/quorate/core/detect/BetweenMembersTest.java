@@ -208,7 +208,9 @@ final class BetweenMembersTest {
     }
 
     private static Ward sending(PeerConnection... connections) {
-        return new Ward().examined(1, exam -> exam.with(HostTimes.UNKNOWN, List.of(connections)));
+        var ward = new Ward().withoutMetrics(3).atFirstSight();
+        ward.scene.reading(3, new EndpointView.NotCurrent("it is behind"));
+        return ward.examined(1, exam -> exam.with(HostTimes.UNKNOWN, List.of(connections)));
     }
 
     /// All files have both CAs, and only the second member has been restarted, with a certificate of the new one.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -146,6 +147,19 @@ final class LoadCausesTest {
         assertThat(ward.only("network-slow cluster").summary()).endsWith("between 10.0.1.1 and 10.0.1.3.");
         assertThat(ward.roundTrips(1, 2, 1, 8).only("network-slow 10.0.1.1").commands())
                 .hasSize(1);
+    }
+
+    @Test
+    void slow_round_trips_are_a_warning_while_quorum_reads_are_slow_too() {
+        var ward = new Ward().roundTrips(3, 1, 1, 8);
+        ward.scene.endpoint(
+                3,
+                view -> view instanceof EndpointView.Answered(var url, _, var status, var reading)
+                        ? new EndpointView.Answered(
+                                url, new Evidence(Scene.AT, "", Duration.ofMillis(300)), status, reading)
+                        : view);
+
+        assertThat(ward.only("network-slow cluster").matters()).isTrue();
     }
 
     @Test
