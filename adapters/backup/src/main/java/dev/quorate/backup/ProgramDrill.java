@@ -2,8 +2,8 @@ package dev.quorate.backup;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.FileBytes;
 import dev.quorate.core.database.KeyUsage;
@@ -18,7 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /// Drills snapshots with the etcd programs of this machine, in folders below `home`.
@@ -57,13 +56,9 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implem
     }
 
     @Override
-    public OptionalLong keys(Snapshot snapshot, Brake brake) throws IOException {
+    public Optional<KeyCount> keys(Snapshot snapshot, Brake brake) throws IOException {
         try (var file = new FileBytes(Path.of(snapshot.path()))) {
-            return KeyUsage.of(new Breakable(file, brake)) instanceof Usage.Read read
-                    ? OptionalLong.of(read.prefixes().stream()
-                            .mapToLong(Usage.Prefix::keys)
-                            .sum())
-                    : OptionalLong.empty();
+            return KeyUsage.count(new Breakable(file, brake), snapshot.revision());
         }
     }
 

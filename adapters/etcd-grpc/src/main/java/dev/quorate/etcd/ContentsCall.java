@@ -1,8 +1,9 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.database.Bytes;
@@ -10,7 +11,6 @@ import dev.quorate.core.database.KeyUsage;
 import dev.quorate.core.port.Disk;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -27,19 +27,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /// Finds out what a member holds, without keeping any of it.
 final class ContentsCall {
     /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its start.
     private static final List<String> OF_KUBERNETES = List.of("compact_rev_key", "/registry/namespaces/default");
-
-    /// As both ends of a range it means all keys.
-    private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final long PING_SECONDS = 20;
@@ -80,43 +75,23 @@ final class ContentsCall {
         }
     }
 
-    /// Counts only, so the member reads no value. Empty if it does not tell, as when the user may not read all keys.
-    Optional<KeyHistory> keyHistory(Url endpoint, LongSupplier compacted, Duration within) {
-        var deadline = Waits.deadline(within);
+    /// Empty if the member does not tell, as when the user may not read all keys, or if its metrics show too many keys.
+    /// Without metrics, the search finds the end of the history by reading beyond it.
+    Optional<KeyHistory> keyHistory(Url endpoint, Optional<Metrics> metrics, Deadline deadline) {
+        if (metrics.filter(KeyHistory::isTooLargeToSearch).isPresent()) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(connected(endpoint, deadline, line -> {
-                var keys = KVGrpc.newBlockingStub(line).withDeadline(deadline);
-                var now = count(keys, 0);
-                return KeyHistory.read(
-                        new KeyCount(now.getHeader().getRevision(), now.getCount()),
-                        compacted.getAsLong(),
-                        revision -> countUnlessCompacted(keys, revision));
+                var keys = new KeyRanges(KVGrpc.newBlockingStub(line).withDeadline(deadline));
+                return KeyHistory.search(
+                        keys.now(),
+                        metrics.flatMap(sample -> sample.of(Metric.COMPACTED)).orElse(0L),
+                        keys);
             }));
         } catch (StatusRuntimeException | Trust.Unusable _) {
             return Optional.empty();
         }
-    }
-
-    private static OptionalLong countUnlessCompacted(KVGrpc.KVBlockingStub keys, long revision) {
-        try {
-            return OptionalLong.of(count(keys, revision).getCount());
-        } catch (StatusRuntimeException e) {
-            if (Failure.of(e).says("has been compacted")) {
-                return OptionalLong.empty();
-            }
-            throw e;
-        }
-    }
-
-    /// Revision 0 is the present one.
-    private static RangeResponse count(KVGrpc.KVBlockingStub keys, long revision) {
-        return keys.range(RangeRequest.newBuilder()
-                .setKey(EVERYTHING)
-                .setRangeEnd(EVERYTHING)
-                .setRevision(revision)
-                .setSerializable(true)
-                .setCountOnly(true)
-                .build());
     }
 
     /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.

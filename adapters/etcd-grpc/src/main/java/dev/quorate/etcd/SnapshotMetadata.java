@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
@@ -50,6 +51,7 @@ final class SnapshotMetadata {
             note.setProperty("proof.time", proof.at().toString());
             note.setProperty("proof.detail", proof.detail());
             proof.keys().ifPresent(keys -> note.setProperty("proof.keys", Long.toString(keys)));
+            proof.permanentKeys().ifPresent(keys -> note.setProperty("proof.keys.permanent", Long.toString(keys)));
         });
         known.copy().ifPresent(place -> note.setProperty("copy", place));
         known.held().ifPresent(why -> note.setProperty("held", why));
@@ -133,9 +135,8 @@ final class SnapshotMetadata {
                                 Proof.Kind.valueOf(kind),
                                 Instant.parse(note.getProperty("proof.time", "")),
                                 note.getProperty("proof.detail", ""),
-                                text(note, "proof.keys").stream()
-                                        .mapToLong(Long::parseLong)
-                                        .findFirst())),
+                                count(note, "proof.keys"),
+                                count(note, "proof.keys.permanent"))),
                 text(note, "copy"),
                 text(note, "held"));
     }
@@ -146,5 +147,9 @@ final class SnapshotMetadata {
 
     private static long number(Properties note, String key) {
         return Long.parseLong(note.getProperty(key, ""));
+    }
+
+    private static OptionalLong count(Properties note, String key) {
+        return text(note, key).stream().mapToLong(Long::parseLong).findFirst();
     }
 }

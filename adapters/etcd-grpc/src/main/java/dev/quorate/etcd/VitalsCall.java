@@ -2,7 +2,6 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -24,7 +23,7 @@ record VitalsCall(
         var deadline = Waits.deadline(within);
         var counts = parts.contains(Vitals.Part.KEY_HISTORY);
         var metrics = begin(counts || parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
-        var keys = begin(counts, () -> contents.keyHistory(endpoint, () -> compacted(metrics, within), within));
+        var keys = begin(counts, () -> contents.keyHistory(endpoint, early(metrics, within), deadline));
         var gateway = begin(parts.contains(Vitals.Part.GATEWAY), () -> gateway(endpoint, within));
         var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
         var kubernetes = begin(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
@@ -48,14 +47,12 @@ record VitalsCall(
                 .withGateway(result(gateway, deadline));
     }
 
-    /// Without the metrics, the search finds the end of the history by reading beyond it.
-    private static long compacted(Future<Optional<Metrics>> metrics, Duration within) {
+    /// Leaves half of the time to the search.
+    private static Optional<Metrics> early(Future<Optional<Metrics>> metrics, Duration within) {
         try {
-            return Waits.answer(metrics, Waits.deadline(within.dividedBy(2)))
-                    .flatMap(sample -> sample.of(Metric.COMPACTED))
-                    .orElse(0L);
+            return Waits.answer(metrics, Waits.deadline(within.dividedBy(2)));
         } catch (StatusRuntimeException _) {
-            return 0;
+            return Optional.empty();
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.backup;
 
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
@@ -8,6 +9,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.RestoreDrill;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Drills a snapshot, and says what that proves.
 record Proving(Backups backups, Clock clock) {
@@ -32,7 +34,7 @@ record Proving(Backups backups, Clock clock) {
                                     .orElse(0L),
                             new Room(snapshot.bytes(), brake));
             return switch (result) {
-                case RestoreDrill.Served served -> judged(snapshot, served);
+                case RestoreDrill.Served served -> judged(snapshot, served, brake);
                 case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
                 case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, brake), Optional.empty());
             };
@@ -48,10 +50,19 @@ record Proving(Backups backups, Clock clock) {
     /// Retention needs the number of keys, to notice that somebody has deleted them.
     private Proof read(Snapshot snapshot, String why, Brake brake) throws IOException {
         var keys = backups.drill().keys(snapshot, brake);
-        return new Proof(Proof.Kind.READ, clock.now(), why, keys);
+        return new Proof(
+                Proof.Kind.READ,
+                clock.now(),
+                why,
+                keys.stream().mapToLong(KeyCount::keys).findFirst(),
+                permanent(keys));
     }
 
-    private Verdict judged(Snapshot snapshot, RestoreDrill.Served served) {
+    private static OptionalLong permanent(Optional<KeyCount> count) {
+        return count.map(KeyCount::permanent).orElse(OptionalLong.empty());
+    }
+
+    private Verdict judged(Snapshot snapshot, RestoreDrill.Served served, Brake brake) throws IOException {
         if (served.revision() < snapshot.revision()) {
             return verdict(
                     Proof.Kind.DAMAGED,
@@ -71,7 +82,8 @@ record Proving(Backups backups, Clock clock) {
                         Proof.Kind.RESTORED,
                         clock.now(),
                         "etcd " + served.version() + ", " + keys(served) + hash,
-                        served.keys()),
+                        served.keys(),
+                        permanent(backups.drill().keys(snapshot, brake))),
                 Optional.empty());
     }
 

@@ -1,16 +1,27 @@
 package dev.quorate.core.cluster;
 
+import java.util.OptionalLong;
+
 /// How many keys a cluster had at a revision.
-public record KeyCount(long revision, long keys) {
+///
+/// - `permanent`: those that go neither with a lease nor with a Kubernetes namespace. Only a snapshot tells
+public record KeyCount(long revision, long keys, OptionalLong permanent) {
     /// Fewer keys than this come and go in a normal day.
     private static final long FEW_KEYS = 20;
 
     /// A client that deletes its keys one by one, or a few in each transaction, stays below this many per revision.
     private static final long IN_BULK = 10;
 
-    /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way.
+    public KeyCount(long revision, long keys) {
+        this(revision, keys, OptionalLong.empty());
+    }
+
+    /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way. Where the permanent keys
+    /// were counted, most of those must be gone too.
     public boolean isLostAt(KeyCount later) {
-        return isHalvedAt(later) && (fellInBulkTo(later) || later.keys <= keys / 10);
+        return isHalvedAt(later)
+                && (fellInBulkTo(later) || later.keys <= keys / 10)
+                && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
     }
 
     /// Whether there were more than a few keys, and most of them are gone by then.

@@ -1,8 +1,10 @@
 package dev.quorate.core.cluster;
 
-/// Two counts between which most keys were deleted.
-public record KeyFall(KeyCount before, KeyCount after) {
-    public boolean isInBulk() {
-        return before.fellInBulkTo(after);
+/// Two counts between which most keys went.
+///
+/// - `isInBulk`: a client deleted many at a time. A lease that ends and a deleted Kubernetes namespace do not count
+public record KeyFall(KeyCount before, KeyCount after, boolean isInBulk) {
+    public KeyFall(KeyCount before, KeyCount after) {
+        this(before, after, before.fellInBulkTo(after));
     }
 }

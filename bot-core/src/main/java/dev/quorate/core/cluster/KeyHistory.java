@@ -8,7 +8,22 @@ import java.util.function.LongFunction;
 ///
 /// - `compacted`: no earlier revision can be read; 0 if all can
 /// - `fall`: the latest deletion of most keys, if the history has it and the keys have not come back
-public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall) {
+/// - `hasNamespaces`: a search has seen that Kubernetes still has its namespace `default`
+public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, boolean hasNamespaces) {
+    public KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall) {
+        this(now, compacted, fall, false);
+    }
+
+    /// Whether one count would keep the member from applying writes for too long. Its index also has the keys that were
+    /// deleted since the last compaction.
+    public static boolean isTooLargeToSearch(Metrics sample) {
+        return of(sample)
+                .filter(known -> known.now.keys()
+                                + Math.min(sample.of(Metric.DELETES).orElse(0L), known.now.revision() - known.compacted)
+                        > KeySearch.LARGEST_INDEX)
+                .isPresent();
+    }
+
     /// Returns what a member's metrics tell, which is no fall.
     public static Optional<KeyHistory> of(Metrics sample) {
         return sample.of(Metric.REVISION)
@@ -19,6 +34,11 @@ public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall) {
 
     /// Searches the history. `keysAt` counts the keys at a revision, and is empty if that is compacted.
     public static KeyHistory read(KeyCount now, long compacted, LongFunction<OptionalLong> keysAt) {
-        return new KeySearch(now, compacted, keysAt).history();
+        return search(now, compacted, KeyReader.counting(keysAt));
+    }
+
+    /// Searches the history, and leaves out the keys that went with a lease or a namespace.
+    public static KeyHistory search(KeyCount now, long compacted, KeyReader keys) {
+        return new KeySearch(now, compacted, keys).history();
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// Most keys of a cluster that serves were deleted, and have not come back. etcd's history shows that until it is
 /// compacted. After that, the watch remembers it, or a snapshot's restore test has counted the keys.
 ///
-/// - `isAbrupt`: the keys went in bulk, or had been there for long. A queue that was worked off is neither
+/// - `isAbrupt`: the keys went in bulk, or were permanent and had been there for long. A queue is neither
 public record KeyLoss(
         ClusterState seen, ClusterHealth.Clear health, KeyHistory history, KeyFall fall, boolean isAbrupt) {
     private static final Duration NEWS = Duration.ofDays(1);
@@ -23,9 +23,10 @@ public record KeyLoss(
         }
         var copies = new Copies(seen, health);
         return history(seen)
-                .flatMap(history -> history.fall()
-                        .or(() -> watched(seen, health).map(Past.Deletion::fall))
+                .flatMap(history -> Stream.concat(
+                                history.fall().stream(), watched(seen, health).map(Past.Deletion::fall).stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
+                        .max(Comparator.comparing(KeyFall::isInBulk))
                         .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
                         .or(() -> bySnapshots(seen, health, history)))
                 .filter(loss -> !loss.isOlderThan(FORGOTTEN))
@@ -46,6 +47,17 @@ public record KeyLoss(
                         .max(Comparator.comparingLong(one -> one.now().revision())));
     }
 
+    /// Returns what is worth remembering of a fall between two samples of the metrics, once the history was searched.
+    /// The metrics alone cannot tell the range of one Kubernetes namespace from any other.
+    public static Optional<KeyFall> confirming(KeyFall byMetrics, ClusterState searched) {
+        var history = history(searched);
+        var byRange = Optional.of(byMetrics)
+                .filter(fall -> fall.isInBulk()
+                        && history.filter(KeyHistory::hasNamespaces).isEmpty());
+        return Stream.concat(history.flatMap(KeyHistory::fall).stream(), byRange.stream())
+                .max(Comparator.comparing(KeyFall::isInBulk));
+    }
+
     private static Optional<Past.Deletion> watched(ClusterState seen, ClusterHealth.Clear health) {
         return seen.exam().past().deletion().filter(then -> then.cluster().equals(health.id()));
     }
@@ -64,7 +76,12 @@ public record KeyLoss(
                     var fall = new KeyFall(counts.get(at), at == 0 ? now : counts.get(at - 1));
                     var hadLasted =
                             at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
-                    return new KeyLoss(seen, health, history, fall, hadLasted);
+                    return new KeyLoss(
+                            seen,
+                            health,
+                            history,
+                            fall,
+                            hadLasted && fall.before().permanent().isPresent());
                 })
                 .filter(loss -> loss.before().isLostAt(loss.fall.after()));
     }
@@ -99,6 +116,14 @@ public record KeyLoss(
                 .filter(one -> one.keyCount()
                         .map(count -> count.isHalvedAt(history.now()))
                         .orElse(true));
+    }
+
+    /// Whether this snapshot is from the last revision with the keys, or its restore test has counted as many.
+    public boolean isLikelyIn(Snapshot snapshot) {
+        return snapshot.revision() == before().revision()
+                || snapshot.keyCount()
+                        .filter(count -> !before().isHalvedAt(count))
+                        .isPresent();
     }
 
     /// Whether people may not know of it yet. Whoever has had a snapshot saved since has seen this cluster as it is,

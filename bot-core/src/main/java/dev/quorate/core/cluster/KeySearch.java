@@ -1,78 +1,170 @@
 package dev.quorate.core.cluster;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongFunction;
 
-/// Finds a fall of the number of keys with few counts, because each makes the member walk its index of keys. It goes
-/// back in growing strides, and bisects only where it has found many more keys than there are now.
+/// Finds a mass deletion with few requests. For each, even one with a limit, etcd 3.4 to 3.6 walks its index to the end
+/// of the range, and that member applies no write meanwhile. The search goes back in growing strides, and bisects only
+/// where it has found many more keys than there are now.
 final class KeySearch {
+    /// A busy machine walks this many keys in about 40 ms.
+    static final long LARGEST_INDEX = 50_000;
+
     private static final int STRIDE = 4;
+    private static final int LONG_STRIDE = 64;
 
     /// In revisions. This takes ten counts.
     private static final long FURTHEST = 1 << 18;
 
-    /// A cluster with many keys gets fewer and longer strides, so that about this many keys are counted at most.
-    private static final long MOST_COUNTED = 1_000_000;
+    /// All counts of one search walk about this many keys at most, and so do all its pages.
+    private static final long MOST_WALKED = 1_000_000;
+
+    /// A request is charged at least this many keys, which limits the number of round trips.
+    private static final long LEAST_CHARGE = 15_000;
+
+    private static final int PAGES_OF_A_FALL = 20;
 
     /// A deletion may consist of several requests, such as one for each prefix.
     private static final int MOST_REQUESTS = 16;
 
     private final KeyCount now;
-    private final LongFunction<OptionalLong> keysAt;
+    private final KeyReader keys;
     private final TreeMap<Long, KeyCount> counts = new TreeMap<>();
     private long compacted;
+    private long charge;
+    private int pages;
+    private boolean sawOrdinary;
 
-    KeySearch(KeyCount now, long compacted, LongFunction<OptionalLong> keysAt) {
+    KeySearch(KeyCount now, long compacted, KeyReader keys) {
         this.now = now;
         this.compacted = Math.max(0, compacted);
-        this.keysAt = keysAt;
+        this.keys = keys;
+        charge = Math.max(LEAST_CHARGE, now.keys());
         counts.put(now.revision(), now);
     }
 
     KeyHistory history() {
+        if (now.keys() > LARGEST_INDEX) {
+            return new KeyHistory(now, compacted, Optional.empty());
+        }
         var oldest = Math.max(Math.max(1, compacted), now.revision() - FURTHEST);
-        var stride = now.keys() > MOST_COUNTED / 10 ? FURTHEST : STRIDE;
+        // This one comes first, because after a deletion it shows how large the index is.
+        var _ = count(oldest);
+        var stride = charge > LEAST_CHARGE ? LONG_STRIDE : STRIDE;
         for (var back = 1L; now.revision() - back > oldest; back *= stride) {
             var _ = count(now.revision() - back);
         }
-        var _ = count(oldest);
-        var fall = counts.descendingMap().values().stream()
-                .filter(count -> count.isHalvedAt(now))
-                .findFirst()
-                .flatMap(this::inBulk)
-                .or(this::gradually);
-        return new KeyHistory(now, compacted, fall);
+        var fall = lastInBulk().or(() -> gradually().filter(_ -> !sawOrdinary));
+        return new KeyHistory(now, compacted, fall, hasNamespaces());
     }
 
-    private Optional<KeyFall> inBulk(KeyCount high) {
-        var step = crossing(high, now);
+    private Optional<KeyFall> lastInBulk() {
+        var low = now;
+        for (var high : List.copyOf(counts.descendingMap().values())) {
+            if (high.isHalvedAt(now)) {
+                var fall = inBulk(high, low);
+                if (fall.isPresent()) {
+                    return fall;
+                }
+                low = high;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Leases may have ended before and after a deletion, so the search goes on at both sides of an ordinary step.
+    private Optional<KeyFall> inBulk(KeyCount high, KeyCount low) {
+        if (!high.isHalvedAt(now) || 3 * (high.keys() - low.keys()) < high.keys()) {
+            return Optional.empty();
+        }
+        var step = crossing(high, low);
+        return isDeletion(step)
+                ? Optional.of(new KeyFall(beginning(step), step.after(), true))
+                        .filter(fall -> fall.before().isHalvedAt(now))
+                : inBulk(step.after(), low).or(() -> inBulk(high, step.before()));
+    }
+
+    private KeyCount beginning(KeyFall step) {
         var before = step.before();
         for (var requests = 1; requests < MOST_REQUESTS; requests++) {
             var later = before;
             var earlier = counts.headMap(later.revision(), false).descendingMap().values().stream()
                     .filter(count -> count.fellInBulkTo(later))
                     .findFirst()
-                    .or(() -> count(later.revision() - 1).filter(count -> count.fellInBulkTo(later)));
+                    .or(() -> count(later.revision() - 1).filter(count -> count.fellInBulkTo(later)))
+                    .map(count -> crossing(count, later))
+                    .filter(this::isDeletion);
             if (earlier.isEmpty()) {
                 break;
             }
-            before = crossing(earlier.get(), later).before();
+            before = earlier.get().before();
         }
-        return Optional.of(new KeyFall(before, step.after()))
-                .filter(fall -> fall.isInBulk() && fall.before().isHalvedAt(now));
+        return before;
+    }
+
+    /// In ordinary use a revision takes one key, or the keys of one lease, or keys of a namespace that is deleted.
+    private boolean isDeletion(KeyFall step) {
+        if (!step.isInBulk()) {
+            return false;
+        }
+        var lost = step.before().keys() - step.after().keys();
+        var revisions = step.after().revision() - step.before().revision();
+        var gone = new HashMap<String, Long>();
+        var next = Optional.of("\0");
+        for (var read = 0; next.isPresent() && gone.size() < lost && mayReadPage(read); read++) {
+            pages++;
+            var page =
+                    keys.gone(next.get(), step.before().revision(), step.after().revision());
+            if (page.isEmpty()) {
+                compacted = Math.max(compacted, step.before().revision() + 1);
+                return false;
+            }
+            gone.putAll(page.get().leases());
+            var leases = gone.values().stream()
+                    .filter(lease -> lease != 0)
+                    .distinct()
+                    .count();
+            var unleased = gone.values().stream().filter(lease -> lease == 0).count();
+            if (leases + unleased * lost / Math.max(1, gone.size()) > revisions
+                    && !areOfDeletedNamespaces(gone.keySet())) {
+                return true;
+            }
+            next = page.get().next();
+        }
+        sawOrdinary |= !gone.isEmpty();
+        // Where the pages do not reach the keys that went, only a step that takes most keys by itself counts.
+        return gone.isEmpty() && (next.isEmpty() || step.before().isHalvedAt(step.after()));
+    }
+
+    private boolean mayReadPage(int read) {
+        return read == 0 || (read < PAGES_OF_A_FALL && pages * charge < MOST_WALKED);
+    }
+
+    private boolean areOfDeletedNamespaces(Set<String> gone) {
+        return hasNamespaces()
+                && gone.stream()
+                        .map(KubernetesKeys::namespaceOf)
+                        .distinct()
+                        .allMatch(namespace -> namespace.isPresent() && !keys.exists(namespace.get()));
+    }
+
+    private boolean hasNamespaces() {
+        return KubernetesKeys.DEFAULT_NAMESPACE.stream().anyMatch(keys::exists);
     }
 
     private Optional<KeyFall> gradually() {
         return counts.descendingMap().values().stream()
                 .max(Comparator.comparingLong(KeyCount::keys))
                 .filter(peak -> peak.isLostAt(now))
-                .map(peak -> new KeyFall(peak, now));
+                .map(peak -> new KeyFall(peak, now, false));
     }
 
-    /// Returns two neighboring revisions at which the number of keys passes the middle between these counts.
+    /// Returns two revisions at which the number of keys passes the middle between these counts. They are neighbors
+    /// unless the counts are used up.
     private KeyFall crossing(KeyCount from, KeyCount to) {
         var middle = (from.keys() + to.keys()) / 2;
         var high = from;
@@ -92,10 +184,14 @@ final class KeySearch {
     }
 
     private Optional<KeyCount> count(long revision) {
-        if (revision >= Math.max(1, compacted) && revision < now.revision() && !counts.containsKey(revision)) {
-            keysAt.apply(revision)
-                    .ifPresentOrElse(
-                            keys -> counts.put(revision, new KeyCount(revision, keys)), () -> compacted = revision + 1);
+        if (revision >= Math.max(1, compacted)
+                && revision < now.revision()
+                && !counts.containsKey(revision)
+                && counts.size() * charge < MOST_WALKED) {
+            var counted = keys.count(revision);
+            counted.ifPresentOrElse(
+                    number -> counts.put(revision, new KeyCount(revision, number)), () -> compacted = revision + 1);
+            charge = Math.max(charge, counted.orElse(0));
         }
         return Optional.ofNullable(counts.get(revision));
     }

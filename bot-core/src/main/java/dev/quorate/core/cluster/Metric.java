@@ -19,6 +19,8 @@ public enum Metric {
     APPLIED("etcd_server_proposals_applied_total"),
     QUOTA("etcd_server_quota_backend_bytes"),
     KEYS("etcd_debugging_mvcc_keys_total"),
+    /// Counts a whole range as one, and each key of a lease that ends as one.
+    DELETES("etcd_mvcc_delete_total"),
     REVISION("etcd_debugging_mvcc_current_revision"),
     COMPACTED("etcd_debugging_mvcc_compact_revision"),
     WATCHERS("etcd_debugging_mvcc_watcher_total"),

@@ -7,7 +7,11 @@ import java.util.OptionalLong;
 ///
 /// - `detail`: a clause for people: what was compared, why it was only read, or what is wrong
 /// - `keys`: how many keys the restored etcd served, or the file holds
-public record Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
+/// - `permanentKeys`: those that go neither with a lease nor with a Kubernetes namespace
+public record Proof(Kind kind, Instant at, String detail, OptionalLong keys, OptionalLong permanentKeys) {
+    public Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
+        this(kind, at, detail, keys, OptionalLong.empty());
+    }
 
     public Proof(Kind kind, Instant at, String detail) {
         this(kind, at, detail, OptionalLong.empty());

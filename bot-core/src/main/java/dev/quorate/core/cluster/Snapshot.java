@@ -62,10 +62,8 @@ public record Snapshot(
 
     /// Empty until a drill has counted the keys.
     public Optional<KeyCount> keyCount() {
-        return proof().stream()
-                .flatMapToLong(proof -> proof.keys().stream())
-                .mapToObj(keys -> new KeyCount(revision, keys))
-                .findFirst();
+        return proof().filter(proof -> proof.keys().isPresent())
+                .map(proof -> new KeyCount(revision, proof.keys().orElseThrow(), proof.permanentKeys()));
     }
 
     public boolean is(Proof.Kind kind) {

@@ -1,10 +1,12 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Usage;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Adds up what fills a database, in memory that does not grow with it.
 ///
@@ -28,14 +30,18 @@ public final class KeyUsage {
     private final long compacted;
     private final int shares;
     private final int share;
-    private final Prefixes prefixes;
+    private final Sums sums;
     private final HashSet64 seen;
 
-    private KeyUsage(long compacted, int shares, int share, Prefixes prefixes, int mostSlots) {
+    private record Sums(Prefixes prefixes, PermanentKeys permanent) {}
+
+    private record Result(Usage usage, long permanentKeys) {}
+
+    private KeyUsage(long compacted, int shares, int share, Sums sums, int mostSlots) {
         this.compacted = compacted;
         this.shares = shares;
         this.share = share;
-        this.prefixes = prefixes;
+        this.sums = sums;
         this.seen = new HashSet64(mostSlots);
     }
 
@@ -45,6 +51,21 @@ public final class KeyUsage {
     }
 
     static Usage of(Bytes file, int mostSlots) throws IOException {
+        return read(file, mostSlots).usage();
+    }
+
+    /// Counts the keys of a snapshot of this revision. Empty if its database is damaged or has too many.
+    public static Optional<KeyCount> count(Bytes file, long revision) throws IOException {
+        var result = read(file, MOST_SLOTS);
+        return result.usage() instanceof Usage.Read read
+                ? Optional.of(new KeyCount(
+                        revision,
+                        read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum(),
+                        OptionalLong.of(result.permanentKeys())))
+                : Optional.empty();
+    }
+
+    private static Result read(Bytes file, int mostSlots) throws IOException {
         try {
             var bolt = BoltFile.open(file);
             var keys = bolt.bucket("key").orElseThrow(() -> new Damage("it has no keys of etcd"));
@@ -56,34 +77,37 @@ public final class KeyUsage {
             }
             var free = Math.max(0, bolt.pages() - used) * bolt.pageSize();
             for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
-                var prefixes = inShares(keys, EtcdDatabase.number(meta, "finishedCompactRev"), shares, mostSlots);
-                if (prefixes.isPresent()) {
-                    return new Usage.Read(
-                            bolt.pages() * bolt.pageSize(), free, prefixes.get().all());
+                var sums = inShares(keys, EtcdDatabase.number(meta, "finishedCompactRev"), shares, mostSlots);
+                if (sums.isPresent()) {
+                    return new Result(
+                            new Usage.Read(
+                                    bolt.pages() * bolt.pageSize(),
+                                    free,
+                                    sums.get().prefixes().all()),
+                            sums.get().permanent().count());
                 }
             }
-            return new Usage.Unread("it has too many keys");
+            return new Result(new Usage.Unread("it has too many keys"), 0);
         } catch (Damage e) {
-            return new Usage.Unread("its database is damaged: " + e.getMessage());
+            return new Result(new Usage.Unread("its database is damaged: " + e.getMessage()), 0);
         }
     }
 
     /// Empty if a share has too many keys.
-    private static Optional<Prefixes> inShares(Bucket keys, long compacted, int shares, int mostSlots)
-            throws IOException {
-        var prefixes = new Prefixes();
+    private static Optional<Sums> inShares(Bucket keys, long compacted, int shares, int mostSlots) throws IOException {
+        var sums = new Sums(new Prefixes(), new PermanentKeys());
         try {
             for (var share = 0; share < shares; share++) {
-                keys.backward(new KeyUsage(compacted, shares, share, prefixes, mostSlots)::count);
+                keys.backward(new KeyUsage(compacted, shares, share, sums, mostSlots)::add);
             }
-            return Optional.of(prefixes);
+            return Optional.of(sums);
         } catch (HashSet64.Full _) {
             return Optional.empty();
         }
     }
 
     /// The value is `KeyValue{key=1, create_revision=2, ...}`, and Go writes the fields in that order.
-    private void count(BucketEntry entry) throws IOException {
+    private void add(BucketEntry entry) throws IOException {
         var start = entry.value(0, START);
         var length = keyLength(start);
         var hash = hash(entry, start, length);
@@ -97,7 +121,11 @@ public final class KeyUsage {
         var isOldest = created == revision || revision <= compacted;
         var isNewest = isOldest ? !seen.has(hash) : seen.add(hash);
         var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
-        prefixes.add(start.slice(start.position(), (int) Math.min(length, start.remaining())), entry.bytes(), isLive);
+        var key = start.slice(start.position(), (int) Math.min(length, start.remaining()));
+        sums.prefixes().add(key.duplicate(), entry.bytes(), isLive);
+        if (isLive) {
+            sums.permanent().add(key, entry, after);
+        }
     }
 
     /// Leaves the position at the key's first byte.

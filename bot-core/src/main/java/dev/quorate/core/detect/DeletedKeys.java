@@ -22,7 +22,7 @@ final class DeletedKeys implements Detector {
             Layer.CLUSTER,
             Severity.WARNING,
             "etcd is healthy, but all or most keys are gone.",
-            "A client deleted them, or their lease ended.",
+            "A client deleted them.",
             "Read them from etcd's history before it is compacted. Otherwise restore a snapshot from before.");
 
     @Override
@@ -70,7 +70,7 @@ final class DeletedKeys implements Detector {
                     + " compacts, and Kubernetes does every five minutes.");
         }
         if (!loss.isAbrupt()) {
-            sentences.add("They may have gone in ordinary use, as when a queue is worked off.");
+            sentences.add("They may have gone in ordinary use, as when leases end or a queue is worked off.");
         } else if (loss.snapshot().isEmpty()) {
             sentences.add("I have no snapshot from before the deletion that has them.");
         }
@@ -101,7 +101,8 @@ final class DeletedKeys implements Detector {
                             + (missed == 0
                                     ? "."
                                     : ", including " + missed + (missed == 1 ? " revision" : " revisions")
-                                            + " from before the deletion."),
+                                            + " from before the deletion.")
+                            + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has."),
                     BotCommand.restore(snapshot));
         });
     }

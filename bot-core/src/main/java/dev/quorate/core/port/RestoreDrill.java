@@ -1,6 +1,7 @@
 package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
 import java.io.IOException;
@@ -14,7 +15,7 @@ public interface RestoreDrill {
     Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException;
 
     /// Counts the keys of a snapshot without `damage`, and needs no etcd for it. Empty if they cannot be counted.
-    OptionalLong keys(Snapshot snapshot, Brake brake) throws IOException;
+    Optional<KeyCount> keys(Snapshot snapshot, Brake brake) throws IOException;
 
     /// Restores a snapshot without `damage`, starts it and asks it. Leaves no process and no copy behind.
     /// `hashAt` is the revision at which the restored data is hashed; 0 for no hash.

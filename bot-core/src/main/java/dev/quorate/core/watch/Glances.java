@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeyFall;
-import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
@@ -111,9 +110,7 @@ final class Glances {
 
     /// Only the history has the exact revision, and a compaction may come at any moment.
     private void noteDeletion(ClusterState seen, KeyFall byMetrics) {
-        KeyLoss.history(new DatabaseLook(cluster).withKeyHistory(seen))
-                .flatMap(KeyHistory::fall)
-                .or(() -> Optional.of(byMetrics).filter(fall -> fall.before().isLostAt(fall.after())))
+        KeyLoss.confirming(byMetrics, new DatabaseLook(cluster).withKeyHistory(seen))
                 .ifPresent(fall -> history.noteDeletion(seen.at(), fall));
     }
 

@@ -213,11 +213,24 @@ final class History {
             deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
         });
         return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
-                .map(has -> new KeyFall(had, has)));
+                .map(has -> new KeyFall(had, has, wentByRanges(seen, had))));
+    }
+
+    /// etcd counts one deletion for each key that goes alone or with its lease, and one for a whole range.
+    private static boolean wentByRanges(ClusterState seen, KeyCount had) {
+        // A member that caught up from a snapshot has counted no deletion, so the least figure holds.
+        var uncounted = seen.exam().endpoints().values().stream()
+                .flatMap(vitals -> vitals.gained().stream())
+                .filter(gain -> -2 * gain.of(Metric.KEYS).orElse(0L) > had.keys())
+                .mapToLong(gain -> -gain.of(Metric.KEYS).orElse(0L)
+                        - gain.of(Metric.DELETES).orElse(0L))
+                .min();
+        return 4 * uncounted.orElse(0) > had.keys();
     }
 
     synchronized void noteDeletion(Instant at, KeyFall fall) {
-        deletion = counted.map(now -> new Past.Deletion(at, now.cluster(), fall));
+        deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
+                .or(() -> counted.map(now -> new Past.Deletion(at, now.cluster(), fall)));
         add(
                 at,
                 "The number of keys fell from " + fall.before().keys() + " to "

@@ -52,10 +52,33 @@ class KeyHistoryTest {
     }
 
     @Test
-    void a_large_cluster_without_a_deletion_is_counted_twice() {
+    void a_large_cluster_is_not_searched() {
         read(80_000_000, 79_900_000, _ -> 2_000_000);
+        assertThat(counts).isZero();
+    }
 
-        assertThat(counts).isEqualTo(2);
+    @Test
+    void a_huge_deletion_is_found_with_few_counts() {
+        var history = read(9000, 8000, at -> at < 8700 ? 1_000_000 : 0);
+
+        assertThat(history.fall().orElseThrow().isInBulk()).isTrue();
+        assertThat(counts).isEqualTo(1);
+    }
+
+    @Test
+    void the_metrics_show_an_index_that_is_full_of_deleted_keys() {
+        var text = """
+            etcd_server_proposals_committed_total 1
+            etcd_debugging_mvcc_keys_total 10
+            etcd_mvcc_delete_total 900000
+            etcd_debugging_mvcc_current_revision 2000000
+            etcd_debugging_mvcc_compact_revision\s\
+            """;
+
+        assertThat(Metrics.parse(Scene.AT, text + 0).map(KeyHistory::isTooLargeToSearch))
+                .contains(true);
+        assertThat(Metrics.parse(Scene.AT, text + 1_990_000).map(KeyHistory::isTooLargeToSearch))
+                .contains(false);
     }
 
     @Test

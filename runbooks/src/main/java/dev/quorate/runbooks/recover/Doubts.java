@@ -46,7 +46,8 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
                         + " not bring them back."
                         + lost.snapshot()
-                                .map(earlier -> " " + BotCommand.restore(earlier) + " does.")
+                                .map(earlier -> " " + BotCommand.restore(earlier)
+                                        + (lost.isLikelyIn(earlier) ? " does." : " may."))
                                 .orElse("")));
         doubts.addAll(new KeptCopies(rivals(loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;

@@ -1,0 +1,51 @@
+package dev.quorate.core.database;
+
+import dev.quorate.core.cluster.KubernetesKeys;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// Counts the keys that go neither with a lease nor with a Kubernetes namespace.
+final class PermanentKeys {
+    private static final int VALUE = 5;
+    private static final int LEASE = 6;
+
+    /// Enough for three numbers, and for the length of the value or for a lease.
+    private static final int NUMBERS = 44;
+
+    private long unleased;
+    private long namespaced;
+    private boolean isKubernetes;
+
+    /// `afterKey` is the offset of the fields that follow the key in this `KeyValue`.
+    void add(ByteBuffer key, BucketEntry entry, long afterKey) throws IOException {
+        var name = StandardCharsets.ISO_8859_1.decode(key).toString();
+        if (!hasLease(entry, afterKey)) {
+            unleased++;
+            namespaced += KubernetesKeys.namespaceOf(name).isPresent() ? 1 : 0;
+            isKubernetes |= KubernetesKeys.DEFAULT_NAMESPACE.contains(name);
+        }
+    }
+
+    long count() {
+        return isKubernetes ? unleased - namespaced : unleased;
+    }
+
+    /// The lease is the only field after the value. Each of the two is left out if it is empty.
+    private static boolean hasLease(BucketEntry entry, long afterKey) throws IOException {
+        var fields = entry.value(afterKey, NUMBERS).slice();
+        try {
+            while (fields.hasRemaining()) {
+                var field = ProtoFields.varint(fields) >>> 3;
+                var number = ProtoFields.varint(fields);
+                if (field >= VALUE) {
+                    return field == LEASE || entry.offset() + afterKey + fields.position() + number < entry.end();
+                }
+            }
+            return false;
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
+            throw new Damage("a change in it is cut off");
+        }
+    }
+}
