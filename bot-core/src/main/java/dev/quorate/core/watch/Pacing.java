@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -91,8 +92,12 @@ final class Pacing {
         return forAllSamples.multipliedBy(index).dividedBy(of);
     }
 
-    /// Waits for the look's turn.
     <T> T looking(Look kind, Work<T> look) throws InterruptedException {
+        return looking(kind, new CompletableFuture<>(), look);
+    }
+
+    /// Waits for the look's turn. If `hurried` completes meanwhile, a routine look goes on as a SUSPECT one.
+    <T> T looking(Look kind, CompletableFuture<?> hurried, Work<T> look) throws InterruptedException {
         var turns = switch (kind) {
             case FIRST -> first;
             case CONNECTED -> connected;
@@ -100,7 +105,11 @@ final class Pacing {
             case SUSPECT -> suspect;
             case OUTAGE -> outage;
         };
-        turns.acquire();
+        if (kind.isUrgent()) {
+            turns.acquire();
+        } else if (!awaitRoutineTurn(turns, kind, hurried)) {
+            return looking(Look.SUSPECT, look);
+        }
         return inTurn(turns, kind, look);
     }
 
@@ -115,7 +124,7 @@ final class Pacing {
         // Unlike `tryAcquire()`, this does not pass those that wait.
         var hasTurn = kind.isUrgent()
                 ? turns.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)
-                : !connected.hasQueuedThreads() && turns.tryAcquire(0, TimeUnit.SECONDS);
+                : !connected.hasQueuedThreads() && !mustGiveWay() && turns.tryAcquire(0, TimeUnit.SECONDS);
         if (!hasTurn) {
             return Optional.empty();
         }
@@ -157,8 +166,6 @@ final class Pacing {
         try {
             if (kind.isUrgent()) {
                 pressing.add(ended);
-            } else {
-                giveWay();
             }
             Thread.startVirtualThread(() -> {
                 awaitTurnsEnd(ended);
@@ -172,11 +179,62 @@ final class Pacing {
         }
     }
 
+    /// Returns false, without a turn, if `hurried` completes first.
+    private boolean awaitRoutineTurn(Semaphore turns, Look kind, CompletableFuture<?> hurried)
+            throws InterruptedException {
+        if (!mustGiveWay() && turns.tryAcquire(0, TimeUnit.SECONDS)) {
+            return true;
+        }
+        var granted = new CompletableFuture<Boolean>();
+        var _ = hurried.thenRun(() -> granted.complete(false));
+        // A semaphore's waiter cannot wait for anything else, so another thread stands in line.
+        var waiter = Thread.startVirtualThread(() -> standInLine(turns, kind, granted));
+        try {
+            return granted.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a turn cannot fail", e);
+        } catch (InterruptedException e) {
+            if (!granted.complete(false) && granted.join()) {
+                turns.release();
+            }
+            throw e;
+        } finally {
+            waiter.interrupt();
+        }
+    }
+
+    private void standInLine(Semaphore turns, Look kind, CompletableFuture<Boolean> granted) {
+        try {
+            turns.acquire();
+            try {
+                giveWay(kind);
+            } finally {
+                if (!granted.complete(true)) {
+                    turns.release();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean mustGiveWay() {
+        return (!pressing.isEmpty() || first.hasQueuedThreads())
+                && clock.lostLately().compareTo(STARVED) >= 0;
+    }
+
     /// A timeout counts only if the bot had the CPU meanwhile. If routine looks used all of it, a frozen cluster would
-    /// stay unknown. They are only slowed, because the next outage is among them.
-    private void giveWay() throws InterruptedException {
+    /// stay unknown. They are only slowed, because the next outage is among them. First looks come before them too,
+    /// because only a connection tells of a death by itself.
+    private void giveWay(Look kind) throws InterruptedException {
+        if (!mustGiveWay()) {
+            return;
+        }
+        if (kind == Look.CONNECTED && first.hasQueuedThreads()) {
+            clock.pause(every);
+        }
         var other = pressing.stream().findAny();
-        if (other.isPresent() && clock.lostLately().compareTo(STARVED) >= 0) {
+        if (other.isPresent() && kind != Look.FIRST) {
             var _ = other.get().await(GIVING_WAY.toMillis(), TimeUnit.MILLISECONDS);
         }
     }

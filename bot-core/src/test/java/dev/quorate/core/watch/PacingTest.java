@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -125,6 +126,17 @@ final class PacingTest {
         assertThat(begun.tryAcquire(1200, TimeUnit.MILLISECONDS)).isFalse();
         assertThat(begun.tryAcquire(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
+    }
+
+    @Test
+    void a_look_leaves_its_queue_when_a_connection_breaks() throws Exception {
+        hang(Pacing.Look.FIRST, 500);
+        assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
+        var hurried = new CompletableFuture<Boolean>().completeOnTimeout(true, 100, TimeUnit.MILLISECONDS);
+        var look = threads.submit(() -> pacing.looking(Pacing.Look.FIRST, hurried, () -> "seen"));
+
+        assertThat(look.get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("seen");
     }
 
     private static final class Starved implements Clock {

@@ -22,6 +22,7 @@ final class WarmUp implements AutoCloseable {
     private static final Duration BETWEEN = Duration.ofMillis(50);
 
     private static final Duration LAST = Duration.ofSeconds(2);
+    private static final Duration LONGEST_LAG = Duration.ofSeconds(10);
 
     private final Path folder;
     private final Engine engine;
@@ -58,7 +59,7 @@ final class WarmUp implements AutoCloseable {
         var start = System.nanoTime();
         try {
             rehearse();
-            for (var look = 0; look < LOOKS && !ending.get(); look++) {
+            for (var look = 0; look < LOOKS && goesOn(); look++) {
                 engine.lookAtEndpoints();
                 Thread.sleep(BETWEEN);
             }
@@ -72,9 +73,14 @@ final class WarmUp implements AutoCloseable {
         }
     }
 
+    /// A watch that lags needs the CPU more.
+    private boolean goesOn() {
+        return !ending.get() && engine.watch().lag().compareTo(LONGEST_LAG) < 0;
+    }
+
     private void rehearse() throws InterruptedException {
         try {
-            for (var number = 0; number < REHEARSALS && !ending.get(); number++) {
+            for (var number = 0; number < REHEARSALS && goesOn(); number++) {
                 // Also removes what a bot left behind if it was killed here.
                 remove();
                 if (!new Rehearsal(folder.resolve("rehearsal.db")).play()) {
