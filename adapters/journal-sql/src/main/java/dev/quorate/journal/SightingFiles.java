@@ -14,7 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,9 +24,18 @@ import org.slf4j.LoggerFactory;
 
 /// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
 /// the highest revision once a lower one has replaced it.
-public record SightingFiles(Path folder) implements Sightings {
+public final class SightingFiles implements Sightings {
     private static final Logger LOG = LoggerFactory.getLogger(SightingFiles.class);
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
+
+    private final Path folder;
+
+    /// What a full disk did not take. A loss of data must still show while this process lives.
+    private final Map<Path, Sighting> unwritten = new ConcurrentHashMap<>();
+
+    private SightingFiles(Path folder) {
+        this.folder = folder;
+    }
 
     /// Uses a subfolder of the bot's own folder.
     public static SightingFiles below(Path own) {
@@ -52,7 +63,11 @@ public record SightingFiles(Path folder) implements Sightings {
         write(cluster, file(cluster), seen);
     }
 
-    private static Optional<Sighting> read(Path file) {
+    private Optional<Sighting> read(Path file) {
+        return Optional.ofNullable(unwritten.get(file)).or(() -> readFile(file));
+    }
+
+    private static Optional<Sighting> readFile(Path file) {
         try {
             return Files.exists(file) ? read(Files.readString(file)) : Optional.empty();
         } catch (IOException e) {
@@ -75,8 +90,11 @@ public record SightingFiles(Path folder) implements Sightings {
                 channel.force(true);
             }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            unwritten.remove(file);
         } catch (IOException e) {
-            LOG.warn("how far the data of {} goes is not kept in {}", cluster, folder, e);
+            if (unwritten.put(file, seen) == null) {
+                LOG.warn("how far the data of {} goes is not kept in {}", cluster, folder, e);
+            }
         }
     }
 

@@ -41,7 +41,10 @@ class SightingFilesTest {
     @Test
     void a_folder_that_cannot_be_written_keeps_nobody_from_anything() throws IOException {
         Files.writeString(folder.resolve("seen"), "in the way");
-        SightingFiles.below(folder).keep(LAB, SEEN);
+        var files = SightingFiles.below(folder);
+        files.keep(LAB, SEEN);
+
+        assertThat(files.last(LAB)).contains(SEEN);
         assertThat(SightingFiles.below(folder).last(LAB)).isEmpty();
     }
 

@@ -1,15 +1,20 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
+import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +26,9 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     private static final Duration TROUBLE = Duration.ofSeconds(5);
     private static final Duration TO_CLOSE = Duration.ofSeconds(3);
 
+    private final DeliveryContext<M> context;
     private final Dispatcher<M> dispatcher;
+    private final Map<String, UnstoredSender<M>> unstored = new ConcurrentHashMap<>();
     private final Dialect dialect;
     private final Clock clock;
     private final Clock steady;
@@ -41,7 +48,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         this.dialect = dialect;
         this.clock = clock;
         steady = clock.steady();
-        var context = new DeliveryContext<>(
+        context = new DeliveryContext<>(
                 api,
                 store.outbox(),
                 store.journal(),
@@ -51,7 +58,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 clock,
                 dialect,
                 Limits.Shared.of(dialect.limits()));
-        dispatcher = new Dispatcher<>(context, this::begin);
+        dispatcher = new Dispatcher<>(context, sender -> begin(sender::turn));
     }
 
     public void start() {
@@ -61,6 +68,17 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     /// Signals that the outbox has new entries. Returns immediately.
     public void collect() {
         somethingWaits.release();
+    }
+
+    /// Needs neither the store nor a `start`. Returns immediately.
+    void sendUnstored(Place place, Notice.Incident incident) {
+        unstored.computeIfAbsent(Threads.channel(place), channel -> {
+                    var sender = new UnstoredSender<>(channel, context);
+                    begin(sender::turn);
+                    return sender;
+                })
+                .add(place, incident);
+        wakeAll();
     }
 
     /// Interrupts calls in flight. Their outcome is determined at the next start.
@@ -91,12 +109,12 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void begin(ChannelSender<M> sender) {
+    private void begin(Supplier<Instant> turn) {
         var wakeUp = new Semaphore(0);
         synchronized (wakeUps) {
             wakeUps.add(wakeUp);
         }
-        thread(dialect.chat() + "-sender", () -> send(sender, wakeUp));
+        thread(dialect.chat() + "-sender", () -> send(turn, wakeUp));
     }
 
     private void sort() {
@@ -133,10 +151,10 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void send(ChannelSender<M> sender, Semaphore wakeUp) {
+    private void send(Supplier<Instant> turn, Semaphore wakeUp) {
         while (!closed) {
             try {
-                var next = sender.turn();
+                var next = turn.get();
                 if (next.isAfter(steady.now())) {
                     await(wakeUp, until(next));
                 }

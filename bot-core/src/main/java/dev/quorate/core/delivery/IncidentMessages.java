@@ -22,16 +22,24 @@ final class IncidentMessages<M> {
 
     private record Pending(Notice.Incident newest, List<Long> entries, Instant firstWritten) {}
 
+    /// Remembers which of the chat's messages shows an incident.
+    interface Locations {
+        Optional<String> incident(String id);
+
+        /// Notes the entries as delivered, and the message of each incident. An empty one was deleted.
+        void shown(List<Long> entries, Map<String, String> messages);
+    }
+
     private final Sender<M> sender;
-    private final Threads threads;
+    private final Locations locations;
     private final Rendering<M> rendering;
     private final Map<String, Pending> pending = new LinkedHashMap<>();
     /// The messages that the chat has refused as they are.
     private final Set<String> plain = new HashSet<>();
 
-    IncidentMessages(Sender<M> sender, Threads threads, Rendering<M> rendering) {
+    IncidentMessages(Sender<M> sender, Locations locations, Rendering<M> rendering) {
         this.sender = sender;
-        this.threads = threads;
+        this.locations = locations;
         this.rendering = rendering;
     }
 
@@ -50,7 +58,8 @@ final class IncidentMessages<M> {
     Instant turn() {
         var next = NextTurn.NEVER;
         for (var one : List.copyOf(pending.values())) {
-            var turn = threads.incident(one.newest().id())
+            var turn = locations
+                    .incident(one.newest().id())
                     .map(message -> edited(one, message))
                     .orElseGet(() -> posted(one));
             if (!turn.isAfter(sender.now())) {
@@ -69,12 +78,12 @@ final class IncidentMessages<M> {
         var key = Key.of(one.entries().getFirst(), plain.contains(incident.id()) ? "plain" : "");
         return switch (sender.post(Optional.empty(), false, () -> message(incident), key, one.firstWritten())) {
             case Result.Done<PostedMessage>(var sent) -> {
-                var where = Map.of(Threads.incidentKey(incident.id(), sender.channel()), threads.location(sent.id()));
+                var where = Map.of(incident.id(), sent.id());
                 if (!sent.wasFound()) {
                     yield done(one, where);
                 }
                 // It may show an older version, so an edit follows.
-                threads.delivered(List.of(), where);
+                locations.shown(List.of(), where);
                 yield sender.now();
             }
             case Result.Later<PostedMessage>(var pause) -> sender.after(pause);
@@ -90,7 +99,7 @@ final class IncidentMessages<M> {
             case Result.Refused<String> no when no.reach() == Result.Reach.UNCLEAR -> refused(one, no);
             case Result.Refused<String> _ -> {
                 // Somebody has deleted it, so it is posted again.
-                threads.delivered(List.of(), Map.of(Threads.incidentKey(incident.id(), sender.channel()), ""));
+                locations.shown(List.of(), Map.of(incident.id(), ""));
                 yield sender.now();
             }
         };
@@ -109,8 +118,8 @@ final class IncidentMessages<M> {
                 .message();
     }
 
-    private Instant done(Pending one, Map<String, String> metadata) {
-        threads.delivered(one.entries(), metadata);
+    private Instant done(Pending one, Map<String, String> messages) {
+        locations.shown(one.entries(), messages);
         pending.remove(one.newest().id());
         plain.remove(one.newest().id());
         return sender.now();

@@ -92,5 +92,10 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
+    public final void tellUnstored(Place place, Notice.Incident incident) {
+        deliveryLoop.sendUnstored(place, incident);
+    }
+
+    @Override
     public abstract void close();
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tracks the threads and cards of one channel. The data is stored in the outbox, so it survives a restart.
-final class Threads {
+final class Threads implements IncidentMessages.Locations {
     private final Outbox outbox;
     private final Dialect dialect;
     private final String channel;
@@ -99,8 +99,16 @@ final class Threads {
     }
 
     /// The watch's message of this id in this channel.
-    Optional<String> incident(String id) {
+    @Override
+    public Optional<String> incident(String id) {
         return here(incidentKey(id, channel));
+    }
+
+    @Override
+    public void shown(List<Long> entries, Map<String, String> messages) {
+        var metadata = new HashMap<String, String>();
+        messages.forEach((id, at) -> metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : location(at)));
+        delivered(entries, metadata);
     }
 
     /// The account that asked for it.

@@ -94,6 +94,11 @@ public final class Findings {
                 .contains(finding.code());
     }
 
+    /// Whether the cluster serves an older state than it once had, or than a stopped member holds.
+    public static boolean isLostData(Finding finding) {
+        return List.of(MissingData.AHEAD, MissingData.LOST).contains(finding.code());
+    }
+
     public static boolean isOwnRun(Finding finding) {
         return List.of(OwnRun.HALTED, OwnRun.RUNNING).contains(finding.code());
     }

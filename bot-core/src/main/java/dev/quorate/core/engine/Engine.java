@@ -112,8 +112,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 new Surroundings(
                         remembering,
                         name -> OpenRuns.of(name, ledger),
+                        name -> rooms.queue(name).orElseThrow().plannedEffects(),
                         planning::of,
-                        notifier::tell,
+                        notifier::tellIncident,
                         notebook,
                         people,
                         clock),

@@ -40,9 +40,13 @@ record FurthestSeen(Sightings sightings, Lineages lineages) {
         return known;
     }
 
-    /// Neither a stranger nor a cluster that has lost data may replace what is known.
+    /// Neither a stranger, an older look nor a cluster that has lost data may replace what is known.
     private static boolean goesFurther(ClusterState seen, ClusterHealth.Clear health) {
+        var isOlder = seen.before()
+                .filter(then -> then.cluster().equals(health.id()) && then.revision() > health.revision())
+                .isPresent();
         return seen.lineage().accepts(health.id())
+                && !isOlder
                 && new Copies(seen, health).lost().isEmpty();
     }
 

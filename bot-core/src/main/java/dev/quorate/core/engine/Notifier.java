@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -30,6 +31,10 @@ final class Notifier {
 
     private final Map<String, ChatPort> chats = new ConcurrentHashMap<>();
     private final List<Supplier<Optional<String>>> warnings = new CopyOnWriteArrayList<>();
+
+    /// The watch's messages that went past the outbox. Their edits must take the same way, to stay in order.
+    private final Set<String> unstored = ConcurrentHashMap.newKeySet();
+
     private final Outbox outbox;
     private final Clock clock;
 
@@ -171,6 +176,23 @@ final class Notifier {
                 collect(queued);
             }
             case ChatPort other -> throw neither(other);
+        }
+    }
+
+    /// Sends a message of the watch, even if the store cannot be written.
+    void tellIncident(Place place, Notice.Incident incident) {
+        var message = place.room() + " " + incident.id();
+        if (!unstored.contains(message)) {
+            try {
+                tell(place, incident);
+                return;
+            } catch (Journal.JournalException e) {
+                LOG.error("a message of the watch goes to {} without being stored", place.room(), e);
+                unstored.add(message);
+            }
+        }
+        if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
+            queued.tellUnstored(place, incident);
         }
     }
 

@@ -13,6 +13,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.PlannedEffects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class RunQueue {
     private final Store store;
     private final Clock clock;
     private final BooleanSupplier goingDown;
-    private Optional<Thread> runnerThread = Optional.empty();
+    private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
     private Duration begun;
 
@@ -92,6 +93,12 @@ final class RunQueue {
         return ledger.open(name()).stream()
                 .filter(progress -> progress.state().underWay())
                 .findFirst();
+    }
+
+    PlannedEffects plannedEffects() {
+        var isAlive = runnerThread.filter(Thread::isAlive).isPresent();
+        return holder().map(run -> PlannedEffects.of(run, isAlive && run.state() == RunState.RUNNING))
+                .orElse(PlannedEffects.NONE);
     }
 
     /// Returns why no run can start here now: another is under way, or disk space for its record is short. A run that

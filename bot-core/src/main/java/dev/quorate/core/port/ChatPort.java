@@ -116,5 +116,10 @@ public interface ChatPort {
     interface Queued extends ChatPort {
         /// Signals that outbox entries are waiting. Returns immediately.
         void collect();
+
+        /// Sends a message of the watch that the outbox could not take. Returns immediately. The message waits in
+        /// memory, so
+        /// it ends with the process.
+        void tellUnstored(Place place, Notice.Incident incident);
     }
 }

@@ -2,39 +2,41 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Examination;
-import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.ClusterReader;
-import dev.quorate.core.plan.Detail;
 import dev.quorate.core.question.Diagnose;
+import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/// Finds the cause of one cluster's trouble. This is the only part of the watch that logs in on hosts.
+/// Finds the cause of one cluster's trouble.
 final class Explanations {
 
     private final ClusterReader cluster;
     private final Surroundings around;
-    private final History history;
-    private final Pacing pacing;
+    private final CloserLooks closerLooks;
+    private final Duration every;
+
+    /// The plan during which people were last called. It is not the repair of what they were called for.
+    private Optional<String> calledDuring = Optional.empty();
 
     private volatile Optional<Examined> examined = Optional.empty();
 
     private record Examined(String signs, Advice advice) {}
 
-    Explanations(ClusterReader cluster, Surroundings around, History history, Pacing pacing) {
-        this.cluster = LightReads.closely(cluster);
-        this.around = around;
-        this.history = history;
-        this.pacing = pacing;
+    Explanations(ClusterReader cluster, Watch.Common common, CloserLooks closerLooks) {
+        this.cluster = cluster;
+        this.closerLooks = closerLooks;
+        around = common.around();
+        every = common.settings().every();
     }
 
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
@@ -47,62 +49,78 @@ final class Explanations {
                         new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
     }
 
-    /// Empty if the closer look finds the missing members up, or has to wait for its turn.
-    Optional<Report> of(Topic topic, Sight sight) throws InterruptedException {
-        if (sight.hasRunningPlan()) {
-            return Optional.of(beingRepaired(sight));
+    /// Empty if the closer look does not bear the trouble out, or is worth waiting for.
+    Optional<Explanation> of(Incidents.Question question, Sight sight) throws InterruptedException {
+        var plan = sight.seen()
+                .exam()
+                .underWay()
+                .map(OpenRun::plan)
+                .filter(_ -> sight.planned().isExecuting());
+        if (!question.news().isEmpty()) {
+            calledDuring = plan;
+        } else if (plan.isPresent() && !plan.equals(calledDuring)) {
+            return Optional.of(Explanation.of(question.trouble(), beingRepaired(sight)));
         }
-        var closer = sight.seen().health() instanceof ClusterHealth.Clear
-                ? pacing.examining(() -> closerLook(sight))
-                : Optional.of(pacing.looking(Pacing.Look.OUTAGE, () -> closerLook(sight)));
-        return closer.flatMap(seen -> report(topic, sight, seen));
+        var wait = every.multipliedBy(3).dividedBy(10);
+        // A timeout may come from members that are only slow, which the closer look finds out.
+        var isCertain = question.news().stream().anyMatch(Marks::isLostData)
+                || (question.news().stream().anyMatch(Marks::isOutage)
+                        && sight.silent(EndpointView.Silence.TIMEOUT).isEmpty());
+        var deadline = question.due().plus(isCertain ? wait : every.minus(wait));
+        var left = Collections.min(List.of(wait, deadline.minus(around.clock().elapsed())));
+        var closer =
+                closerLooks.await(sight, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
+        if (closer.isPresent()) {
+            return explain(question, sight, closer.get());
+        }
+        var isOverdue = !question.news().isEmpty()
+                && (isCertain
+                        || (question.topic().equals(Topic.MEMBERS)
+                                && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
+        return isOverdue
+                ? Optional.of(new Explanation(
+                        IncidentText.withoutCause(sight),
+                        question.trouble().marks().keySet(),
+                        false))
+                : Optional.empty();
     }
 
-    private Optional<Report> report(Topic topic, Sight sight, ClusterState seen) {
+    private Optional<Explanation> explain(Incidents.Question question, Sight sight, ClusterState seen) {
         var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
         var advice = advisor.advice();
         var all = advice.findings();
-        if (topic.equals(Topic.MEMBERS)) {
+        if (question.topic().equals(Topic.MEMBERS)) {
             examined = Optional.of(new Examined(sight.signs(), advice));
-            return isOver(sight, seen) ? Optional.empty() : Optional.of(Diagnose.of(seen, all, advice));
+            // Clients may have written the revision up again meanwhile.
+            var losses = all.stream().anyMatch(Findings::isLostData)
+                    ? List.<Finding>of()
+                    : about(Topic.MEMBERS, sight.findings());
+            var shown = losses.isEmpty()
+                    ? advice
+                    : advisor.on(Stream.concat(losses.stream(), all.stream()).toList());
+            return new Troubles(sight.closer(seen, all), every, false)
+                    .members()
+                    .filter(closer -> bearsOut(closer, question.news()))
+                    .map(closer -> {
+                        var marks = new HashSet<>(closer.marks().keySet());
+                        marks.addAll(question.news());
+                        return new Explanation(Diagnose.of(seen, shown.findings(), shown), marks, true);
+                    });
         }
-        var shown = about(topic, all);
-        var found = advisor.on(shown.isEmpty() ? about(topic, sight.findings()) : shown);
-        return Optional.of(Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
-                .about(found.findings()));
+        var shown = about(question.topic(), all);
+        var found = advisor.on(shown.isEmpty() ? about(question.topic(), sight.findings()) : shown);
+        return Optional.of(Explanation.of(
+                question.trouble(),
+                Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
+                        .about(found.findings())));
     }
 
     /// While members are restarted or defragmented in turn, the next one may be away by now. That has not lasted yet.
-    private static boolean isOver(Sight sight, ClusterState closer) {
-        var hasMovedOn = sight.seen().health() instanceof ClusterHealth.Clear
-                && closer.health() instanceof ClusterHealth.Clear
-                && Collections.disjoint(Sight.down(sight.seen()), Sight.down(closer));
-        return closer.exam().underWay().isEmpty() && (Sight.isWhole(closer) || hasMovedOn);
-    }
-
-    private ClusterState closerLook(Sight sight) throws InterruptedException {
-        var look = new Checkups(around.remembering(), around.clock())
-                .at(cluster, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
-        var vitals = new HashMap<>(look.exam().endpoints());
-        vitals.replaceAll((endpoint, read) -> sight.seen()
-                .exam()
-                .of(endpoint)
-                .map(known -> together(known, read))
-                .orElse(read));
-        return look.with(
-                new Examination(look.exam().hosts(), vitals, around.runs().apply(look.name()), history.past()));
-    }
-
-    /// Takes the older of the watch's samples, since the newer one may be seconds old. The closer look does not wait
-    /// for the metrics of a member that is late.
-    private static Vitals together(Vitals known, Vitals read) {
-        if (known.samples().isEmpty()) {
-            return read;
-        }
-        var samples = read.latest()
-                .map(newest -> List.of(known.samples().getFirst(), newest))
-                .orElse(known.samples());
-        return read.sampledAgain(samples, read.peerPort());
+    private static boolean bearsOut(Trouble closer, List<String> news) {
+        var kinds = closer.marks().keySet().stream().map(Marks::kind).toList();
+        return news.isEmpty()
+                || kinds.contains(Marks.LOST_DATA)
+                || news.stream().map(Marks::kind).anyMatch(kinds::contains);
     }
 
     private static List<Finding> about(Topic topic, List<Finding> findings) {

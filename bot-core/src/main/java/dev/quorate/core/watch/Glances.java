@@ -1,7 +1,6 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.BlockedMember;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
@@ -13,11 +12,14 @@ import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.DatabaseLook;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.port.Journal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,16 +29,22 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Takes the cheap looks at one cluster. Metrics, certificates and findings are renewed only from time to time, and
 /// whenever something has changed.
 final class Glances {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Glances.class);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     /// etcd logs each handshake that only reads its certificate as a rejected connection.
     private static final Duration BETWEEN_HANDSHAKES = Duration.ofHours(1);
 
     private static final Duration AFTER_A_CHANGE = Duration.ofMinutes(1);
+
+    /// Between two samples while one shows load, so that a single bad one calls nobody.
+    private static final Duration UNDER_LOAD = Duration.ofSeconds(30);
 
     private final ClusterReader cluster;
     private final ClusterReader briefly;
@@ -44,6 +52,7 @@ final class Glances {
     private final History history;
     private final Pacing pacing;
 
+    private final Revisions revisions = new Revisions();
     private Optional<Sight> last = Optional.empty();
     private Duration sampleDue;
     private Optional<Duration> shaken = Optional.empty();
@@ -58,29 +67,53 @@ final class Glances {
         sampleDue = around.clock().elapsed().plus(firstSample);
     }
 
-    /// With `fresh`, the metrics are read even if they are not due.
-    Sight next(boolean fresh) throws InterruptedException {
+    /// With `fresh`, the metrics are read even if they are not due. A cluster that `isSuspect` does not queue with the
+    /// others.
+    Sight next(boolean fresh, boolean isSuspect) throws InterruptedException {
+        var hadLost = hasLost();
+        var sight = take(fresh, isSuspect);
+        // Another look that overlapped this one may have stored a later revision.
+        return (hasLost() && !hadLost) ? take(false, true) : sight;
+    }
+
+    /// Whether the findings on load are too old to be judged by.
+    boolean isSampleOverdue() {
+        return around.clock().elapsed().minus(sampleDue).compareTo(UNDER_LOAD) > 0;
+    }
+
+    private boolean hasLost() {
+        return last.filter(before -> !before.losses().isEmpty()).isPresent();
+    }
+
+    private Sight take(boolean fresh, boolean isSuspect) throws InterruptedException {
         var observer = new Observer(briefly, around.clock());
         var kind = last.map(before ->
                         before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
                 .orElse(Pacing.Look.FIRST);
-        var glance = pacing.looking(kind, observer::lookAtEndpoints);
+        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, observer::lookAtEndpoints);
         var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
         var now = around.clock().elapsed();
-        var changed = last.filter(before -> !before.signs().equals(signs) || wentBack(before.seen(), glance))
-                .isPresent();
+        // Only some looks are stored, so the stored revision may be lower than both.
+        var higher = revisions.findHigher(glance).map(this::withPast);
+        var changed = higher.isPresent()
+                || last.filter(before -> !before.signs().equals(signs)).isPresent();
         if (fresh || changed) {
             sampleDue = now;
         }
         var sample = now.compareTo(sampleDue) >= 0
-                ? pacing.sampling(glance.answered().size(), () -> vitals(glance, changed))
+                ? pacing.sampling(
+                        (changed || isSuspect) ? Pacing.Look.SUSPECT : kind,
+                        glance.answered().size(),
+                        () -> vitals(glance, changed))
                 : Optional.<Map<Url, Vitals>>empty();
         Sight sight;
         if (sample.isPresent()) {
-            sampleDue = now.plus(pacing.betweenSamples());
             sight = renewed(glance, runs, signs, sample.get(), true);
-        } else if (changed || last.isEmpty()) {
+            var isUnderLoad =
+                    sight.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
+            sampleDue = now.plus(isUnderLoad ? UNDER_LOAD : pacing.betweenSamples());
+        } else if (changed || last.isEmpty() || hasLost()) {
             var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
             sight = renewed(glance, runs, signs, known, false);
         } else {
@@ -104,8 +137,23 @@ final class Glances {
         if (sampled) {
             history.noteKeys(read).ifPresent(fall -> noteDeletion(read, fall));
         }
-        var seen = around.remembering().apply(read);
-        return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+        var seen = withPast(read);
+        return sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+    }
+
+    /// A record that cannot be read must not hide an outage.
+    private ClusterState withPast(ClusterState seen) {
+        try {
+            return around.remembering().apply(seen);
+        } catch (Journal.JournalException e) {
+            LOG.warn("I watch {} without its past: {}", seen.name(), e.getMessage());
+            return seen;
+        }
+    }
+
+    private Sight sight(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
+        var planned = around.planned().apply(seen.name());
+        return new Sight(seen, findings, signs, defragmenting, planned, revisions.noteLosses(seen, planned));
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.
@@ -152,7 +200,7 @@ final class Glances {
                 .with(known.lineage())
                 .with(known.exam());
         history.note(seen, false);
-        return new Sight(seen, before.findings(), before.signs(), before.defragmenting());
+        return sight(seen, before.findings(), before.signs(), before.defragmenting());
     }
 
     /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.
@@ -203,12 +251,6 @@ final class Glances {
         return last.flatMap(before -> before.seen().exam().of(endpoint))
                 .map(read::following)
                 .orElse(read);
-    }
-
-    private static boolean wentBack(ClusterState before, ClusterState now) {
-        return before.health() instanceof ClusterHealth.Clear then
-                && now.health() instanceof ClusterHealth.Clear later
-                && later.revision() < then.revision();
     }
 
     private static String signs(ClusterState seen, List<OpenRun> runs) {

@@ -5,13 +5,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One message in the rooms, as the store remembers it.
 ///
 /// - `began`: when the trouble was first seen; `returned`: when it began the last time, of `times`
 /// - `ended`: empty while it lasts
-/// - `marks`: all that people know of from this message
+/// - `marks`: what people were called for. Those that have ended since have a prefix
 /// - `what`: its cause as last known, for when it is over
 /// - `shown`: stands for the text that the rooms have; empty until they have one
 record Incident(
@@ -28,10 +30,21 @@ record Incident(
     /// A mark for the message's last text, since the edits before it leave only the mildest cause.
     static final String LOST_QUORUM = "lost-quorum";
 
+    private static final String ENDED = "ended/";
     private static final int FIXED_FIELDS = 8;
 
     Incident {
-        marks = Set.copyOf(marks);
+        marks = end(marks, _ -> ended.isPresent());
+    }
+
+    private static Set<String> end(Set<String> marks, Predicate<String> isOver) {
+        return marks.stream()
+                .map(mark -> (isCurrent(mark) && isOver.test(mark)) ? ENDED + mark : mark)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isCurrent(String mark) {
+        return !mark.startsWith(ENDED) && !mark.equals(LOST_QUORUM) && !mark.equals(Marks.ONLY_ALERTS);
     }
 
     static Incident of(Topic topic, String id, Instant began, Set<String> marks, String what) {
@@ -42,9 +55,28 @@ record Incident(
         return ended.isEmpty();
     }
 
-    /// An alert that etcd does not bear out joins any open message, but is not the return of a real failure.
+    /// Whether people were called for this mark, and it has lasted since. An alert that etcd does not bear out joins
+    /// any
+    /// open message.
     boolean knows(String mark) {
-        return mark.equals(Trouble.ONLY_ALERTS) ? isOpen() || marks.equals(Set.of(mark)) : marks.contains(mark);
+        return mark.equals(Marks.ONLY_ALERTS) ? isOpen() : marks.contains(mark);
+    }
+
+    /// Whether people were called for this mark, and it has ended since. A false alert is not the return of a failure.
+    boolean knew(String mark) {
+        return mark.equals(Marks.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED + mark);
+    }
+
+    boolean isOnlyAlerts() {
+        return marks.equals(Set.of(Marks.ONLY_ALERTS));
+    }
+
+    /// Notes which marks have ended, and forgets those that ended long ago.
+    Incident ending(Predicate<String> isOver, Predicate<String> isLongGone) {
+        var left = marks.stream()
+                .filter(mark -> !mark.startsWith(ENDED) || !isLongGone.test(mark.substring(ENDED.length())))
+                .collect(Collectors.toSet());
+        return new Incident(topic, id, began, returned, times, ended, end(left, isOver), what, shown);
     }
 
     Incident back(Instant at) {
@@ -59,9 +91,9 @@ record Incident(
         return new Incident(topic, id, began, returned, times, ended, marks, cause, text);
     }
 
-    Incident withLostQuorum() {
+    Incident withMark(String mark) {
         var more = new HashSet<>(marks);
-        more.add(LOST_QUORUM);
+        more.add(mark);
         return new Incident(topic, id, began, returned, times, ended, more, what, shown);
     }
 

@@ -1,12 +1,18 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.Figures;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.question.StateLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The words of the watch's messages.
 final class IncidentText {
@@ -28,6 +34,32 @@ final class IncidentText {
                 .about(report.findings())
                 .offering(report.buttons())
                 .judging(false);
+    }
+
+    /// For a call that cannot wait for the hosts. It advises nothing, since the endpoints do not show which cure is
+    /// safe.
+    static Report withoutCause(Sight sight) {
+        var certain = sight.findings().stream()
+                .filter(finding -> Findings.isLostQuorum(finding)
+                        || Findings.isLostData(finding)
+                        || (finding.matters() && Topic.of(finding).isAboutData()))
+                .toList();
+        var rows = new ArrayList<>(List.of(Report.Row.headline(StateLine.of(sight.seen(), sight.findings()))));
+        certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
+        var down = Sight.down(sight.seen());
+        sight.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);
+        if (!down.isEmpty()) {
+            rows.add(Report.Row.text("etcd does not serve me on "
+                    + down.stream().map(Figures::foreign).collect(Collectors.joining(", ")) + "."));
+        }
+        rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
+        rows.add(Report.Row.command("diagnose"));
+        return Report.of(rows)
+                .about(sight.findings().stream()
+                        .filter(finding -> finding.matters() && !(finding.subject() instanceof Subject.Host))
+                        .map(finding -> finding.withCures(List.of()))
+                        .toList())
+                .offering(List.of("diagnose"));
     }
 
     static Report over(Incident incident, String state) {

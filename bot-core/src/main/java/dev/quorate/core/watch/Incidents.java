@@ -1,10 +1,11 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.finding.Report;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Turns the troubles of one cluster, or of the bot's network, into messages: one when a trouble has lasted, edits
-/// while it changes, and a last edit when it is over. Only a new message calls people, so trouble that gets worse
-/// has a new one. Used by one thread.
+/// while it changes, and a last edit when it is over. Only a new message calls people, and `isNews` is the rule for
+/// that. Used by one thread.
 final class Incidents {
 
     /// Trouble that returns within this time belongs to its old message.
@@ -24,11 +25,15 @@ final class Incidents {
     /// Finds the words for a trouble.
     interface Explainer {
         /// Looks closely. Empty if that does not bear the trouble out, or has to wait.
-        Optional<Report> explain(Topic topic) throws InterruptedException;
+        Optional<Explanation> explain(Question question) throws InterruptedException;
 
         /// One sentence on how things stand.
-        String state();
+        String state(Topic topic);
     }
+
+    /// - `news`: the marks for which people are about to be called; none for an edit
+    /// - `due`: since when, by the monotonic clock
+    record Question(Topic topic, Trouble trouble, List<String> news, Duration due) {}
 
     /// One look. `elapsed` and `at` are its beginning.
     ///
@@ -43,11 +48,14 @@ final class Incidents {
 
     /// What is only known to this process.
     private static final class Course {
-        private final Suspicion suspicion = new Suspicion();
-        private final Relapse relapse = new Relapse();
+        private final Suspicion suspicion;
         private Optional<String> explained = Optional.empty();
         private Duration explainedAt = Duration.ZERO;
         private Optional<Look> firstWell = Optional.empty();
+
+        Course(Duration begun) {
+            suspicion = new Suspicion(begun);
+        }
     }
 
     private final Messages messages;
@@ -61,94 +69,119 @@ final class Incidents {
         this.every = every;
     }
 
-    /// Returns how soon after this look's beginning the next one should come.
-    Duration see(Look look) throws InterruptedException {
+    /// Returns how soon after this look's beginning a mark will have lasted, if that is by the next regular look.
+    Optional<Duration> see(Look look) throws InterruptedException {
+        messages.storeAgain();
         var topics = new HashSet<>(look.troubles().keySet());
         topics.addAll(courses.keySet());
         topics.addAll(messages.topics());
-        var next = every;
+        var ripe = new ArrayList<Duration>();
         for (var topic : topics) {
             if (!look.judged().test(topic)) {
                 continue;
             }
-            var course = courses.computeIfAbsent(topic, _ -> new Course());
+            var course = courses.computeIfAbsent(topic, _ -> new Course(look.elapsed()));
             var trouble = look.troubles().get(topic);
             course.suspicion.see(trouble == null ? Set.of() : trouble.marks().keySet(), look.elapsed(), look.at());
             if (trouble == null) {
                 well(topic, course, look);
             } else {
                 unwell(topic, trouble, course, look);
-                var ripe = course.suspicion.ripeIn(trouble, look.elapsed()).orElse(every);
-                next = ripe.compareTo(next) < 0 ? ripe : next;
+                course.suspicion.ripeIn(trouble).ifPresent(ripe::add);
             }
         }
-        return next;
+        return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(every) <= 0);
+    }
+
+    /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one that
+    /// ended
+    /// lately must first stay, or a member that flaps would call each time.
+    private static boolean isNews(String mark, Optional<Incident> told, Suspicion suspicion) {
+        if (told.filter(old -> old.knows(mark)).isPresent()) {
+            return false;
+        }
+        return Marks.isOutage(mark)
+                || Marks.isLostData(mark)
+                || told.filter(old -> old.knew(mark)).isEmpty()
+                || suspicion.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
     }
 
     private void unwell(Topic topic, Trouble trouble, Course course, Look look) throws InterruptedException {
         course.firstWell = Optional.empty();
+        var suspicion = course.suspicion;
+        messages.of(topic).ifPresent(old -> messages.keep(old.ending(trouble::isOver, suspicion::isLongGone)));
         var told = messages.of(topic);
-        var lasting = course.suspicion.lasting(trouble, look.elapsed());
-        var relapses = course.relapse.see(trouble, lasting, look.elapsed());
-        var news = lasting.stream()
-                .filter(mark -> relapses.contains(mark)
-                        || told.filter(old -> old.knows(mark) && !isBackForGood(old, look))
-                                .isEmpty())
-                .toList();
-        if (!news.isEmpty() && !look.muted().test(topic)) {
-            var since = course.suspicion.since(news).orElse(look.at());
-            explain(topic, trouble, course, look, report -> {
-                messages.begin(topic, trouble, since, report);
-                course.relapse.called();
-            });
+        var lasting = suspicion.lasting(trouble);
+        var news =
+                lasting.stream().filter(mark -> isNews(mark, told, suspicion)).toList();
+        var isMuted = look.muted().test(topic);
+        var question = new Question(topic, trouble, isMuted ? List.of() : news, suspicion.ripeSince(trouble, news));
+        if (!question.news().isEmpty()) {
+            explain(
+                    question,
+                    course,
+                    look,
+                    found ->
+                            messages.begin(topic, trouble, suspicion.since(news).orElse(look.at()), found));
         } else if (told.filter(old -> !old.isOpen()).isPresent() && !news.containsAll(lasting)) {
-            var back = told.orElseThrow().back(course.suspicion.since(lasting).orElse(look.at()));
-            explain(topic, trouble, course, look, report -> messages.change(back, trouble, report));
+            var back = told.orElseThrow().back(suspicion.since(lasting).orElse(look.at()));
+            explain(question, course, look, found -> update(back, trouble, found, look));
         } else if ((!news.isEmpty() || told.filter(Incident::isOpen).isPresent())
                 && hasChanged(trouble, course, look)) {
             // Muted trouble is explained too, for the page.
             explain(
-                    topic,
-                    trouble,
+                    question,
                     course,
                     look,
-                    report -> told.filter(Incident::isOpen).ifPresent(open -> messages.change(open, trouble, report)));
+                    found -> told.filter(Incident::isOpen).ifPresent(open -> update(open, trouble, found, look)));
         }
     }
 
-    private static boolean isBackForGood(Incident told, Look look) {
-        return told.isOpen()
-                && told.times() > 1
-                && look.at().isAfter(told.returned().plus(BACK_FOR_GOOD));
+    /// Edits the message, unless the hosts show a loss of data that is news.
+    private void update(Incident open, Trouble trouble, Explanation found, Look look) {
+        if (!found.marks().contains(Marks.DATA_AHEAD)
+                || open.knows(Marks.DATA_AHEAD)
+                || look.muted().test(open.topic())) {
+            messages.change(open, trouble, found.report());
+        } else if (open.marks().stream().anyMatch(Marks::isLostData)) {
+            var known = open.withMark(Marks.DATA_AHEAD);
+            messages.keep(known);
+            messages.change(known, trouble, found.report());
+        } else {
+            messages.begin(open.topic(), trouble, look.at(), found);
+        }
     }
 
     /// Explaining logs in on hosts, so a cluster that flickers is not explained at every look.
     private boolean hasChanged(Trouble trouble, Course course, Look look) {
         return course.explained.isEmpty()
-                || (!course.explained.get().equals(trouble.signs())
+                || (!course.explained.get().equals(signs(trouble, look))
                         && look.elapsed().minus(course.explainedAt).compareTo(every) >= 0
                         && course.suspicion
-                                .ripeIn(trouble, look.elapsed())
+                                .ripeIn(trouble)
                                 .filter(left -> left.compareTo(every) <= 0)
                                 .isEmpty());
     }
 
-    /// If the store fails in `tell`, the trouble does not count as explained, so the next look tries again.
-    private void explain(Topic topic, Trouble trouble, Course course, Look look, Consumer<Report> tell)
+    /// What the hosts showed during a quiet is looked at again when that ends.
+    private static String signs(Trouble trouble, Look look) {
+        return trouble.signs() + look.muted().test(Topic.MEMBERS);
+    }
+
+    private void explain(Question question, Course course, Look look, Consumer<Explanation> tell)
             throws InterruptedException {
-        var report = explainer.explain(topic);
-        if (report.isPresent()) {
+        explainer.explain(question).ifPresent(found -> {
             course.explained = Optional.empty();
-            tell.accept(report.get());
-            course.explained = Optional.of(trouble.signs());
+            tell.accept(found);
+            course.explained = Optional.of(signs(question.trouble(), look)).filter(_ -> found.isComplete());
             course.explainedAt = look.elapsed();
-        }
+        });
     }
 
     private void well(Topic topic, Course course, Look look) {
         var first = course.firstWell.orElse(look);
         course.firstWell = Optional.of(first);
-        var calm = topic.equals(Topic.LOAD) ? Troubles.LASTING : every;
+        var calm = (topic.equals(Topic.LOAD) || topic.equals(Topic.LATE)) ? Troubles.LASTING : every;
         var told = messages.of(topic);
         if (told.isEmpty()) {
             if (course.suspicion.isEmpty()) {
@@ -158,7 +191,9 @@ final class Incidents {
             // The bot's network has many looks to wait for after a start.
             var wait = topic.equals(Topic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (look.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
-                messages.end(told.get().over(first.at()), explainer.state());
+                messages.end(told.get().over(first.at()), explainer.state(topic));
+            } else if (topic.equals(Topic.MEMBERS)) {
+                messages.keep(told.get().ending(_ -> true, _ -> false));
             }
         } else if (look.at().isAfter(told.get().ended().orElseThrow().plus(SAME_AGAIN))) {
             messages.forget(topic);

@@ -1,15 +1,14 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.advice.Advice;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +25,13 @@ final class Lookout implements Incidents.Explainer {
     private final Watch.Common common;
     private final History history;
     private final Glances glances;
+    private final CloserLooks closerLooks;
     private final Explanations explanations;
     private final FiringAlerts alerts;
     private final Messages messages;
     private final Incidents incidents;
     private final AtomicBoolean hasNewAlert = new AtomicBoolean();
+    private final AtomicBoolean isSuspect = new AtomicBoolean();
 
     private volatile Optional<Sight> sight = Optional.empty();
     private volatile Optional<Instant> quietUntil = Optional.empty();
@@ -39,8 +40,6 @@ final class Lookout implements Incidents.Explainer {
 
     private Set<Topic> found = Set.of();
 
-    private Set<String> released = Set.of();
-
     Lookout(ClusterReader cluster, Watch.Common common, Duration firstSample) {
         this.cluster = cluster;
         this.common = common;
@@ -48,7 +47,8 @@ final class Lookout implements Incidents.Explainer {
         var inventory = cluster.inventory();
         history = new History(cluster.names()::dialed);
         glances = new Glances(cluster, around, history, common.pacing(), firstSample);
-        explanations = new Explanations(cluster, around, history, common.pacing());
+        closerLooks = new CloserLooks(cluster, around, history, common.pacing(), common.threads());
+        explanations = new Explanations(cluster, common, closerLooks);
         alerts = new FiringAlerts(name(), around);
         messages = new Messages(
                 name().value(),
@@ -72,6 +72,20 @@ final class Lookout implements Incidents.Explainer {
         return anyNew;
     }
 
+    /// A process that dies breaks its connection, long before the next look is due.
+    void onDisconnect(Runnable wake) {
+        cluster.etcd().onDisconnect(() -> {
+            isSuspect.set(true);
+            wake.run();
+        });
+    }
+
+    /// Whether the bot was too slow for a member at the last look.
+    boolean hasMissedMember() {
+        return sight.filter(now -> !now.silent(EndpointView.Silence.BOT_LATE).isEmpty())
+                .isPresent();
+    }
+
     /// Returns how soon after the beginning of this round the next one is due.
     Duration round() throws InterruptedException {
         var clock = common.around().clock();
@@ -79,12 +93,13 @@ final class Lookout implements Incidents.Explainer {
         var fresh = hasNewAlert.getAndSet(false);
         // Read before the look, so that no alert is judged by a look that is older than it.
         var firing = alerts.now();
-        var now = glances.next(fresh);
+        var now = glances.next(fresh, isSuspect.getAndSet(false));
+        var took = clock.elapsed().minus(elapsed);
+        closerLooks.beginRound();
         sight = Optional.of(now);
         quietUntil = common.quiets().until(name());
 
-        released = now.hasStandingPlan() ? releasedOrServing(now) : Set.of();
-        var judge = new Troubles(now, common.settings().every(), common.isCrowded(), released);
+        var judge = new Troubles(now, common.settings().every(), common.isCrowded());
         var troubles = judge.all();
         found = Set.copyOf(troubles.keySet());
         if (isCutOffWithOthers(troubles)) {
@@ -93,16 +108,28 @@ final class Lookout implements Incidents.Explainer {
         addAlerts(troubles, firing, judge);
         Predicate<Topic> muted = topic ->
                 quietUntil.isPresent() || !(common.settings().speaksOf(name()) || isAlerted(topic, firing, judge));
-        return incidents.see(new Incidents.Look(
-                troubles, judge::judges, muted, elapsed, now.seen().at()));
+        Predicate<Topic> judged = topic -> judge.judges(topic)
+                && !(topic.equals(Topic.LOAD) && found.contains(topic) && glances.isSampleOverdue());
+        var due = incidents.see(
+                new Incidents.Look(troubles, judged, muted, elapsed, now.seen().at()));
+        var isUnwell = Optional.ofNullable(troubles.get(Topic.MEMBERS))
+                .filter(trouble -> !trouble.marks().isEmpty())
+                .isPresent();
+        return nextRound(due, took, isUnwell);
     }
 
-    private Set<String> releasedOrServing(Sight now) {
-        var hosts = new HashSet<>(released);
-        if (now.seen().health() instanceof ClusterHealth.Clear clear) {
-            clear.members().stream().filter(clear::healthy).forEach(member -> hosts.add(member.where()));
+    /// While a call is in sight, further looks tell one fault that lasts from two short ones. None may delay the one
+    /// that is
+    /// `due`.
+    private Duration nextRound(Optional<Duration> due, Duration took, boolean isUnwell) {
+        var every = common.settings().every();
+        var soon = every.dividedBy(5);
+        if (closerLooks.isUnderWay() || (isUnwell && due.isPresent())) {
+            isSuspect.set(true);
+            return due.filter(time -> time.compareTo(soon.plus(took.multipliedBy(2))) < 0)
+                    .orElse(soon);
         }
-        return hosts;
+        return due.orElse(every);
     }
 
     /// An alert that cannot be checked while a member is down is answered with that member.
@@ -114,10 +141,10 @@ final class Lookout implements Incidents.Explainer {
     /// A cluster whose silence people know of already says nothing about the bot's network.
     private boolean isCutOffWithOthers(Map<Topic, Trouble> troubles) {
         var isSilent = Optional.ofNullable(troubles.get(Topic.MEMBERS))
-                .filter(trouble -> trouble.marks().containsKey(Troubles.SILENCE))
+                .filter(trouble -> trouble.marks().containsKey(Marks.SILENCE))
                 .isPresent();
         var isKnown = messages.of(Topic.MEMBERS)
-                .filter(told -> told.isOpen() && told.knows(Troubles.SILENCE))
+                .filter(told -> told.isOpen() && told.knows(Marks.SILENCE))
                 .isPresent();
         var counts = isSilent
                 && !isKnown
@@ -130,7 +157,7 @@ final class Lookout implements Incidents.Explainer {
         Predicate<Firing> borneOut = alert -> isAboutTheLastIncident(alert, alert.topic())
                 // A member that is down sets off the alerts on failed requests and leader changes too.
                 || (alert.topic().equals(Topic.LOAD) && isAboutTheLastIncident(alert, Topic.MEMBERS))
-                || (sight.orElseThrow().hasRunningPlan() && alert.topic().equals(Topic.MEMBERS));
+                || (sight.orElseThrow().planned().isExecuting() && alert.topic().equals(Topic.MEMBERS));
         alerts.confirm(borneOut);
         checked = firing.stream()
                 .filter(alert -> judge.judges(alert.topic()))
@@ -141,7 +168,7 @@ final class Lookout implements Incidents.Explainer {
             var isNew = messages.of(topic).filter(Incident::isOpen).isEmpty();
             troubles.merge(
                     topic,
-                    new Trouble(Map.of(Trouble.ONLY_ALERTS, Duration.ZERO), names, false),
+                    new Trouble(Map.of(Marks.ONLY_ALERTS, Duration.ZERO), names, false),
                     (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
         });
     }
@@ -149,7 +176,7 @@ final class Lookout implements Incidents.Explainer {
     /// Prometheus looks back, and Alertmanager waits, so an alert can arrive when its cause is over.
     private boolean isAboutTheLastIncident(Firing alert, Topic topic) {
         return messages.of(topic)
-                .filter(told -> !told.marks().equals(Set.of(Trouble.ONLY_ALERTS)))
+                .filter(told -> !told.isOnlyAlerts())
                 .filter(told -> told.ended()
                         .map(ended -> alert.startsAt()
                                 .isBefore(ended.plus(common.settings().every())))
@@ -162,12 +189,15 @@ final class Lookout implements Incidents.Explainer {
     }
 
     @Override
-    public Optional<Report> explain(Topic topic) throws InterruptedException {
+    public Optional<Explanation> explain(Incidents.Question question) throws InterruptedException {
         var now = sight.orElseThrow();
-        var report = found.contains(topic)
-                ? explanations.of(topic, now).map(causes -> AlertText.beside(causes, alertsOn(topic)))
-                : Optional.of(AlertText.alone(topic, alertsOn(topic), now));
-        return report.map(this::onThisCluster);
+        var topic = question.topic();
+        var explanation = found.contains(topic)
+                ? explanations
+                        .of(question, now)
+                        .map(causes -> causes.reworded(report -> AlertText.beside(report, alertsOn(topic))))
+                : Optional.of(Explanation.of(question.trouble(), AlertText.alone(topic, alertsOn(topic), now)));
+        return explanation.map(words -> words.reworded(this::onThisCluster));
     }
 
     /// In a room with several clusters, a command must say which one it means.
@@ -188,7 +218,11 @@ final class Lookout implements Incidents.Explainer {
     }
 
     @Override
-    public String state() {
+    public String state(Topic topic) {
+        return topic.equals(AlertText.OTHER) ? AlertText.SOURCE + " no longer reports it." : state();
+    }
+
+    private String state() {
         return sight.map(
                         now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
                 .orElse("I have not looked at " + name() + " yet.");

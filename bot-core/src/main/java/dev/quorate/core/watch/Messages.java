@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.time.Instant;
@@ -23,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Posts and edits the messages about one cluster, and remembers them in the store. A message's id is stored before
-/// it is sent, and a chat takes a known id for an edit. So no crash makes a second message.
+/// it is sent, and a chat takes a known id for an edit. So no crash makes a second message. A store that fails holds
+/// nothing back: a message that the next bot repeats is the smaller harm.
 final class Messages {
 
     private static final Logger LOG = LoggerFactory.getLogger(Messages.class);
@@ -37,6 +39,7 @@ final class Messages {
     private final Set<String> groups;
     private final Surroundings around;
     private volatile Optional<Map<Topic, Incident>> kept = Optional.empty();
+    private boolean isUnstored;
 
     /// `cluster` is empty for what concerns the bot. `groups` are called.
     Messages(String page, String cluster, List<String> rooms, Set<String> groups, Surroundings around) {
@@ -66,9 +69,10 @@ final class Messages {
     }
 
     /// An older message on this topic then points to the new one.
-    void begin(Topic topic, Trouble trouble, Instant since, Report report) {
+    void begin(Topic topic, Trouble trouble, Instant since, Explanation explanation) {
+        var report = explanation.report();
         var older = of(topic).filter(Incident::isOpen);
-        var marks = new HashSet<>(trouble.marks().keySet());
+        var marks = new HashSet<>(explanation.marks());
         older.ifPresent(old -> {
             marks.addAll(old.marks());
             marks.remove(Incident.LOST_QUORUM);
@@ -86,7 +90,10 @@ final class Messages {
             var stage = incident.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
             tell(incident, stage, IncidentText.open(incident, report), trouble.calls());
             var told = incident.showing(shown, IncidentText.cause(report).orElse(incident.what()));
-            keep(report.findings().stream().anyMatch(Findings::isLostQuorum) ? told.withLostQuorum() : told);
+            keep(
+                    report.findings().stream().anyMatch(Findings::isLostQuorum)
+                            ? told.withMark(Incident.LOST_QUORUM)
+                            : told);
         }
     }
 
@@ -127,16 +134,34 @@ final class Messages {
                 .toList();
     }
 
-    private void keep(Incident incident) {
+    void keep(Incident incident) {
         var all = new HashMap<>(told());
         all.put(incident.topic(), incident);
         store(all);
     }
 
+    /// Repeats a write that has failed.
+    void storeAgain() {
+        store(told());
+    }
+
     private void store(Map<Topic, Incident> all) {
-        around.notebook()
-                .write("told/" + page, all.values().stream().map(Incident::row).toList());
+        if (!isUnstored && all.equals(told())) {
+            return;
+        }
         kept = Optional.of(Map.copyOf(all));
+        try {
+            around.notebook()
+                    .write(
+                            "told/" + page,
+                            all.values().stream().map(Incident::row).toList());
+            isUnstored = false;
+        } catch (Journal.JournalException e) {
+            if (!isUnstored) {
+                LOG.error("what I tell of {} is not stored, so a restart may repeat it", page, e);
+            }
+            isUnstored = true;
+        }
     }
 
     private Map<Topic, Incident> told() {

@@ -3,13 +3,12 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inventory;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -20,29 +19,36 @@ final class OwnNetwork {
     private static final int SEVERAL = 2;
     private static final int NAMED = 8;
 
-    private final Set<ClusterName> silent = ConcurrentHashMap.newKeySet();
+    /// Each silent cluster, with the mark of those that went silent at about the same time.
+    private final Map<ClusterName, String> silent = new ConcurrentHashMap<>();
+
     private final List<Room> rooms = new ArrayList<>();
     private final WatchSettings settings;
     private final Clock clock;
+    private String wave = Marks.SILENCE;
+    private Duration lastJoined = Duration.ZERO;
 
-    OwnNetwork(List<Inventory> clusters, WatchSettings settings, Surroundings around) {
+    OwnNetwork(List<WatchedRoom> watched, WatchSettings settings, Surroundings around) {
         this.settings = settings;
         clock = around.clock();
-        var byRoom = new TreeMap<String, List<ClusterName>>();
-        clusters.stream()
-                .filter(cluster -> settings.speaksOf(cluster.name()))
-                .forEach(cluster -> cluster.rooms()
-                        .forEach(room -> byRoom.computeIfAbsent(room, _ -> new ArrayList<>())
-                                .add(cluster.name())));
-        byRoom.forEach((room, names) -> rooms.add(new Room(room, names, around)));
+        watched.forEach(room -> rooms.add(new Room(room, around)));
     }
 
     /// Notes whether a cluster is silent, and returns whether this message speaks for it.
-    boolean note(ClusterName cluster, boolean isSilent) {
-        if (isSilent) {
-            silent.add(cluster);
-        } else {
+    synchronized boolean note(ClusterName cluster, boolean isSilent) {
+        if (!isSilent) {
             silent.remove(cluster);
+        } else if (!silent.containsKey(cluster)) {
+            if (silent.isEmpty()) {
+                wave = Marks.SILENCE;
+            } else if (clock.elapsed()
+                            .minus(lastJoined)
+                            .compareTo(settings.every().multipliedBy(2))
+                    > 0) {
+                wave = Marks.SILENCE + "/" + clock.now();
+            }
+            lastJoined = clock.elapsed();
+            silent.put(cluster, wave);
         }
         return isSilent && silent.size() >= SEVERAL;
     }
@@ -59,40 +65,41 @@ final class OwnNetwork {
         private final Incidents incidents;
         private List<ClusterName> cutOff = List.of();
 
-        Room(String room, List<ClusterName> clusters, Surroundings around) {
-            this.clusters = clusters;
-            var groups = clusters.stream()
-                    .flatMap(name -> settings.onCall().getOrDefault(name, Set.of()).stream())
-                    .collect(Collectors.toSet());
-            incidents = new Incidents(new Messages(room, "", List.of(room), groups, around), this, settings.every());
+        Room(WatchedRoom room, Surroundings around) {
+            clusters = room.clusters();
+            incidents = new Incidents(
+                    new Messages(room.name(), "", List.of(room.name()), room.groups(), around), this, settings.every());
         }
 
         void round() throws InterruptedException {
-            cutOff = clusters.stream().filter(silent::contains).toList();
-            var trouble = new Trouble(Map.of(Troubles.SILENCE, settings.every()), cutOff.toString(), true);
+            cutOff = clusters.stream().filter(silent::containsKey).toList();
+            var marks = new HashMap<>(Map.of(Marks.SILENCE, settings.every()));
+            cutOff.forEach(name -> marks.put(silent.getOrDefault(name, Marks.SILENCE), settings.every()));
+            var trouble = new Trouble(marks, cutOff.toString(), true);
             // While one cluster is left, it is not over, and that one gets a message of its own.
             var troubles = cutOff.isEmpty()
                     ? Map.<Topic, Trouble>of()
                     : Map.of(Topic.NETWORK, silent.size() < SEVERAL ? trouble.excused() : trouble);
-            incidents.see(new Incidents.Look(troubles, _ -> true, _ -> false, clock.elapsed(), clock.now()));
+            var _ = incidents.see(new Incidents.Look(troubles, _ -> true, _ -> false, clock.elapsed(), clock.now()));
         }
 
         @Override
-        public Optional<Report> explain(Topic topic) {
+        public Optional<Explanation> explain(Incidents.Question question) {
             var names = cutOff.stream().limit(NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
                     + (cutOff.size() > NAMED ? " and " + (cutOff.size() - NAMED) + " more" : "");
             var next = "diagnose on " + cutOff.getFirst();
-            return Optional.of(Report.of(List.of(
+            var report = Report.of(List.of(
                             Report.Row.headline("I cannot reach " + names + ". That may be my own network."),
                             Report.Row.text("Several clusters went silent at once."),
                             Report.Row.text("If their clients still work, the clusters are well. Stop and replace"
                                     + " nothing. Check the network of my machine, then ask me:"),
                             Report.Row.command(next)))
-                    .offering(List.of(next)));
+                    .offering(List.of(next));
+            return Optional.of(Explanation.of(question.trouble(), report));
         }
 
         @Override
-        public String state() {
+        public String state(Topic topic) {
             return "I reach the clusters again.";
         }
     }

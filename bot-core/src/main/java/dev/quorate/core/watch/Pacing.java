@@ -113,10 +113,6 @@ final class Pacing {
         return inTurn(turns, kind, look);
     }
 
-    <T> Optional<T> sampling(int members, Work<T> sample) throws InterruptedException {
-        return sampling(Look.CONNECTED, members, sample);
-    }
-
     /// For reading the metrics of these many members after a look of this kind. Empty if that has to wait. Looks come
     /// before routine samples. Urgent samples have turns of their own, and borrow from the rate of the others.
     <T> Optional<T> sampling(Look kind, int members, Work<T> sample) throws InterruptedException {

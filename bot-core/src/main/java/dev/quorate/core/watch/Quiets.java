@@ -30,6 +30,11 @@ public final class Quiets {
         return Optional.of(ends.computeIfAbsent(cluster, this::stored)).filter(clock.now()::isBefore);
     }
 
+    /// The ends that are known without a read of the store.
+    Map<ClusterName, Instant> known() {
+        return Map.copyOf(ends);
+    }
+
     /// A time that has come ends the quiet.
     public void set(ClusterName cluster, Instant until) {
         notebook.write(page(cluster), List.of(List.of(until.toString())));

@@ -3,18 +3,62 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What the endpoints of a cluster show, without any host.
 ///
 /// - `signs`: equal for two sights between which nothing has changed but counters
 /// - `defragmenting`: the hosts whose silence is put down to a defragmentation
-record Sight(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
+/// - `losses`: the marks of what the revision shows to be lost, unless a plan has given it up
+record Sight(
+        ClusterState seen,
+        List<Finding> findings,
+        String signs,
+        Set<String> defragmenting,
+        PlannedEffects planned,
+        Set<String> losses) {
+
+    /// The same moment, as a look at the hosts shows it.
+    Sight closer(ClusterState examined, List<Finding> causes) {
+        var lost = new HashSet<>(losses);
+        if (!planned.lostWrites()
+                && causes.stream()
+                        .anyMatch(cause -> Findings.isLostData(cause) && cause.subject() instanceof Subject.Host)) {
+            lost.add(Marks.DATA_AHEAD);
+        }
+        return new Sight(examined, causes, signs, defragmenting, planned, lost);
+    }
+
+    /// Whether some member has read through a quorum.
+    boolean serves() {
+        return seen.answered().stream().anyMatch(view -> view.reading() instanceof EndpointView.Current);
+    }
+
+    /// The hosts whose endpoints are silent in this way.
+    List<String> silent(EndpointView.Silence kind) {
+        return seen.endpoints().stream()
+                .filter(view -> view instanceof EndpointView.Silent silent && silent.kind() == kind)
+                .map(view -> view.endpoint().host())
+                .toList();
+    }
+
+    /// Whether the members for which the bot was too slow could make a majority with those that know a leader.
+    boolean isHiddenByLateness() {
+        var late = silent(EndpointView.Silence.BOT_LATE).size();
+        var led = seen.answered().stream()
+                .filter(view -> !view.status().leader().equals(MemberId.NOBODY))
+                .count();
+        return late > 0 && 2 * (late + led) > seen.endpoints().size();
+    }
 
     /// The addresses of the members that do not serve. Without a quorum, those of the endpoints that do not answer.
     static SortedSet<String> down(ClusterState seen) {
@@ -44,26 +88,12 @@ record Sight(ClusterState seen, List<Finding> findings, String signs, Set<String
                                 || silent.kind() == EndpointView.Silence.OTHER));
     }
 
-    /// The hosts that turn the bot away, if none lets it in, and those that it is too slow for. Their members may be
-    /// well.
+    /// The hosts that turn the bot away. Their members may be well. Beside a member that answers, a failed handshake or
+    /// tunnel is that host's fault.
     List<String> shutOut() {
-        return seen.endpoints().stream()
-                .filter(view -> view instanceof EndpointView.Silent silent
-                        && switch (silent.kind()) {
-                            case DENIED, TLS, TUNNEL -> seen.answered().isEmpty();
-                            case BOT_LATE -> true;
-                            case REFUSED, TIMEOUT, OTHER -> false;
-                        })
-                .map(view -> view.endpoint().host())
-                .toList();
-    }
-
-    /// Whether a run has stopped or halted halfway.
-    boolean hasStandingPlan() {
-        return !seen.exam().runs().isEmpty() && seen.exam().underWay().isPresent() && !hasRunningPlan();
-    }
-
-    boolean hasRunningPlan() {
-        return seen.exam().runs().stream().anyMatch(run -> run.state() == OpenRun.State.RUNNING);
+        var kinds = seen.answered().isEmpty()
+                ? Stream.of(EndpointView.Silence.DENIED, EndpointView.Silence.TLS, EndpointView.Silence.TUNNEL)
+                : Stream.of(EndpointView.Silence.DENIED);
+        return kinds.flatMap(kind -> silent(kind).stream()).toList();
     }
 }

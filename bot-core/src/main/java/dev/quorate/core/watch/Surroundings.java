@@ -18,13 +18,15 @@ import java.util.function.UnaryOperator;
 ///
 /// - `remembering`: adds to a look how far the cluster's data once went
 /// - `runs`: the open plans of a cluster
+/// - `planned`: what its run explains at this moment
 /// - `planners`: tell which advice would be refused
 /// - `rooms`: takes a notice for a place
 public record Surroundings(
         UnaryOperator<ClusterState> remembering,
         Function<ClusterName, List<OpenRun>> runs,
+        Function<ClusterName, PlannedEffects> planned,
         Function<Inventory, Planner> planners,
-        BiConsumer<Place, Notice> rooms,
+        BiConsumer<Place, Notice.Incident> rooms,
         Notebook notebook,
         People people,
         Clock clock) {}

@@ -8,38 +8,53 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Since when each mark of one topic has been seen without a break, and how often it has come and gone.
 final class Suspicion {
-
     /// A member that is never away for long, but again and again, is in a crash loop.
     private static final int TOO_OFTEN = 4;
-
     private static final Duration LATELY = Duration.ofMinutes(5);
+
+    /// A restart can show as two absences: the process is gone, and later it has yet to catch up.
+    private static final Duration ONE_RESTART = Duration.ofSeconds(15);
 
     /// By the monotonic clock, and by the wall's.
     private record Onset(Duration elapsed, Instant at) {}
 
     private final Map<String, Onset> present = new HashMap<>();
     private final Map<String, List<Duration>> onsets = new HashMap<>();
+    private final Map<String, Duration> lastSeen = new HashMap<>();
+    private final Duration begun;
+    private Duration now;
+
+    Suspicion(Duration begun) {
+        this.begun = begun;
+        now = begun;
+    }
 
     void see(Set<String> marks, Duration elapsed, Instant at) {
-        present.keySet().retainAll(marks);
-        onsets.values()
-                .forEach(times -> times.removeIf(time -> elapsed.minus(time).compareTo(LATELY) > 0));
+        now = elapsed;
+        var kinds = marks.stream().map(Marks::kind).toList();
+        present.keySet().retainAll(kinds);
+        lastSeen.values().removeIf(time -> isAgo(time, Incidents.SAME_AGAIN));
+        onsets.values().forEach(times -> times.removeIf(time -> isAgo(time, LATELY)));
         onsets.values().removeIf(List::isEmpty);
-        for (var mark : marks) {
-            if (present.putIfAbsent(mark, new Onset(elapsed, at)) == null) {
-                onsets.computeIfAbsent(mark, _ -> new ArrayList<>()).add(elapsed);
+        for (var kind : kinds) {
+            lastSeen.put(kind, elapsed);
+            // Each election of a rolling restart is an outage of a second.
+            if (present.putIfAbsent(kind, new Onset(elapsed, at)) == null && !Marks.isOutage(kind)) {
+                var times = onsets.computeIfAbsent(kind, _ -> new ArrayList<>());
+                if (times.isEmpty() || isAgo(times.getLast(), ONE_RESTART)) {
+                    times.add(elapsed);
+                }
             }
         }
     }
 
     /// Returns the marks that have lasted, or keep returning.
-    List<String> lasting(Trouble trouble, Duration elapsed) {
+    List<String> lasting(Trouble trouble) {
         return trouble.marks().entrySet().stream()
-                .filter(mark -> age(mark.getKey(), elapsed).compareTo(mark.getValue()) >= 0
+                .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
                         || (onsets.getOrDefault(mark.getKey(), List.of()).size() >= TOO_OFTEN
                                 && mark.getValue().compareTo(Troubles.LASTING) < 0))
                 .map(Map.Entry::getKey)
@@ -47,27 +62,46 @@ final class Suspicion {
     }
 
     /// Returns how long until the next mark has lasted; empty if all have.
-    Optional<Duration> ripeIn(Trouble trouble, Duration elapsed) {
+    Optional<Duration> ripeIn(Trouble trouble) {
         return trouble.marks().entrySet().stream()
-                .map(mark -> mark.getValue().minus(age(mark.getKey(), elapsed)))
+                .map(mark -> mark.getValue().minus(age(mark.getKey())))
                 .filter(Duration::isPositive)
                 .min(Duration::compareTo);
     }
 
+    /// Returns when the first of these marks had lasted, by the monotonic clock.
+    Duration ripeSince(Trouble trouble, List<String> marks) {
+        return marks.stream()
+                .map(mark -> now.minus(age(mark)).plus(trouble.marks().getOrDefault(mark, Duration.ZERO)))
+                .min(Duration::compareTo)
+                .orElse(now);
+    }
+
     Optional<Instant> since(List<String> marks) {
         return marks.stream()
-                .flatMap(mark -> Stream.ofNullable(present.get(mark)))
+                .flatMap(mark -> onset(mark).stream())
                 .map(Onset::at)
                 .min(Instant::compareTo);
+    }
+
+    /// Whether the mark has not been seen for so long that its return would be another incident.
+    boolean isLongGone(String mark) {
+        return isAgo(lastSeen.getOrDefault(Marks.kind(mark), begun), Incidents.SAME_AGAIN);
     }
 
     boolean isEmpty() {
         return present.isEmpty() && onsets.isEmpty();
     }
 
-    private Duration age(String mark, Duration elapsed) {
-        return Optional.ofNullable(present.get(mark))
-                .map(onset -> elapsed.minus(onset.elapsed()))
-                .orElse(Duration.ZERO);
+    Duration age(String mark) {
+        return onset(mark).map(onset -> now.minus(onset.elapsed())).orElse(Duration.ZERO);
+    }
+
+    private Optional<Onset> onset(String mark) {
+        return Optional.ofNullable(present.get(Marks.kind(mark)));
+    }
+
+    private boolean isAgo(Duration time, Duration span) {
+        return now.minus(time).compareTo(span) > 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 
@@ -13,14 +14,20 @@ record Topic(String name) {
     static final Topic CERTIFICATES = new Topic("certificates");
     static final Topic NETWORK = new Topic("network");
 
-    /// Whether it is about an alarm of etcd, which any member with a quorum reports.
-    boolean isAlarm() {
-        return equals(SPACE) || name.equals("corrupt-alarm");
+    static final Topic LATE = new Topic("late");
+    static final Topic DELETED_KEYS = new Topic("keys-deleted");
+
+    /// Whether it is about the data as a whole, which any member with a quorum shows.
+    boolean isAboutData() {
+        return equals(SPACE) || equals(DELETED_KEYS) || name.equals("corrupt-alarm");
     }
 
     /// Of a finding in a cluster whose members are all up.
     static Topic of(Finding finding) {
         var code = finding.code().id();
+        if (Findings.isLostData(finding)) {
+            return MEMBERS;
+        }
         if (finding.layer() == Layer.LOAD) {
             return LOAD;
         }

@@ -3,30 +3,36 @@ package dev.quorate.core.watch;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Something that is wrong at this moment.
 ///
-/// - `marks`: what people are called for, each with how long it must last. A mark that they have not been told of is
-///   news. Without any, the trouble keeps a message open and begins none.
+/// - `marks`: what people are called for, each with how long it must last. Without any, the trouble keeps a message
+///   open and begins none.
+/// - `mayLast`: further marks that this look does not prove to be over, because they are hidden or excused
 /// - `signs`: when they change, the message is written anew
 /// - `calls`: whether people are called, or only shown the message
-record Trouble(Map<String, Duration> marks, String signs, boolean calls) {
-
-    /// The mark of an alert that etcd does not bear out.
-    static final String ONLY_ALERTS = "alerts";
-
+record Trouble(Map<String, Duration> marks, Predicate<String> mayLast, String signs, boolean calls) {
     Trouble {
         marks = Map.copyOf(marks);
     }
 
+    Trouble(Map<String, Duration> marks, String signs, boolean calls) {
+        this(marks, _ -> false, signs, calls);
+    }
+
+    boolean isOver(String mark) {
+        return !marks.containsKey(mark) && !mayLast.test(mark);
+    }
+
     Trouble excused() {
-        return new Trouble(Map.of(), signs, calls);
+        return new Trouble(Map.of(), mark -> !isOver(mark), signs, calls);
     }
 
     /// `atOnce` is for an alert that nobody has heard of: it has waited already.
     Trouble withAlerts(String names, boolean atOnce) {
         var waits = new HashMap<>(marks);
         waits.replaceAll((_, wait) -> atOnce ? Duration.ZERO : wait);
-        return new Trouble(waits, signs + " " + names, calls);
+        return new Trouble(waits, mayLast, signs + " " + names, calls);
     }
 }

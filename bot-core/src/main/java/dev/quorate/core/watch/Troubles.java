@@ -1,14 +1,13 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -18,16 +17,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Decides what in a sight is worth a message.
+/// Finds the faults in a sight, and how long each must last before people are called. What the current step of a plan
+/// explains is no fault.
 ///
 /// - `brief`: how long a member may be away, as for a restart
 /// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
-/// - `released`: the members that have served since the open run came to a stand
-record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> released) {
-
-    static final String SILENCE = "silence";
-    private static final String QUORUM = "quorum";
-    private static final String SHUT_OUT = "shut-out";
+record Troubles(Sight sight, Duration brief, boolean crowded) {
 
     /// For what does not hurt clients yet, and for load, which comes and goes.
     static final Duration LASTING = Duration.ofMinutes(2);
@@ -40,14 +35,29 @@ record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> releas
 
     /// Whether the sight tells anything about this topic. What a missing member hides is neither begun nor ended.
     boolean judges(Topic topic) {
-        return topic.equals(Topic.MEMBERS)
-                || Sight.isWhole(sight.seen())
-                || (topic.isAlarm() && sight.seen().health() instanceof ClusterHealth.Clear);
+        return showsAllOf(topic)
+                || (isClear()
+                        && sight.findings().stream()
+                                .anyMatch(finding -> Topic.of(finding).equals(topic) && isCriticalElsewhere(finding)));
     }
 
-    /// Whether the mark is about the whole cluster, and not about one member.
-    static boolean isOutage(String mark) {
-        return mark.equals(QUORUM) || mark.equals(SILENCE) || mark.equals(SHUT_OUT);
+    private boolean showsAllOf(Topic topic) {
+        return topic.equals(Topic.MEMBERS)
+                || topic.equals(AlertText.OTHER)
+                || Sight.isWhole(sight.seen())
+                || (topic.isAboutData() && isClear());
+    }
+
+    /// The causes of a member's absence belong to the message on that member.
+    private boolean isCriticalElsewhere(Finding finding) {
+        return finding.severity() == Severity.CRITICAL
+                && finding.layer() != Layer.BOT
+                && !(finding.subject() instanceof Subject.Host(var host)
+                        && Sight.down(sight.seen()).contains(host.value()));
+    }
+
+    private boolean isClear() {
+        return sight.seen().health() instanceof ClusterHealth.Clear;
     }
 
     Map<Topic, Trouble> all() {
@@ -56,14 +66,14 @@ record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> releas
                 .filter(Troubles::counts)
                 .collect(Collectors.groupingBy(Topic::of))
                 .forEach((topic, findings) -> {
-                    if (judges(topic)) {
+                    if (judges(topic) && !topic.equals(Topic.MEMBERS)) {
                         all.put(topic, of(topic, findings));
                     }
                 });
         members().ifPresent(trouble -> all.put(Topic.MEMBERS, trouble));
-        // A run guards the cluster itself, and calls people when it halts.
-        if (sight.hasRunningPlan()) {
-            all.replaceAll((_, trouble) -> trouble.excused());
+        // Steps copy databases and change the leader.
+        if (sight.planned().isExecuting()) {
+            all.computeIfPresent(Topic.LOAD, (_, load) -> load.excused());
         }
         return all;
     }
@@ -81,6 +91,8 @@ record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> releas
         for (var finding : findings) {
             if (topic.equals(Topic.LOAD)) {
                 marks.put(topic.name(), LASTING);
+            } else if (topic.equals(Topic.DELETED_KEYS)) {
+                marks.put(Marks.LOST_DATA + topic.name(), Duration.ZERO);
             } else if (!finding.matters()) {
                 var days = CertificateEnd.daysLeft(finding.subject(), sight.seen());
                 REMINDERS.stream()
@@ -101,63 +113,98 @@ record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> releas
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
                         || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
-        return new Trouble(marks, signs, isUrgent);
+        return new Trouble(marks, _ -> !showsAllOf(topic), signs, isUrgent);
     }
 
     /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
-    private Optional<Trouble> members() {
-        var seen = sight.seen();
-        var run = seen.exam().underWay();
-        if (Sight.isWhole(seen) && run.isEmpty()) {
+    Optional<Trouble> members() {
+        if (Sight.isWhole(sight.seen())
+                && sight.seen().exam().underWay().isEmpty()
+                && sight.losses().isEmpty()) {
             return Optional.empty();
         }
-        var ours = run.stream()
-                .flatMap(open -> open.hosts().stream())
-                .map(Address::value)
-                .toList();
-        var down = Sight.down(seen);
-        var others = down.stream()
-                .filter(host -> !ours.contains(host) || released.contains(host))
-                .toList();
-        var defragments = !others.isEmpty() && sight.defragmenting().containsAll(others);
-        var shutOut = sight.shutOut();
         var marks = new TreeMap<String, Duration>();
-        if (sight.isSilent() && !defragments && !others.isEmpty()) {
-            marks.put(SILENCE, crowded ? brief.plus(FOR_THE_OTHERS) : brief);
-        } else if (!shutOut.isEmpty() && !others.isEmpty()) {
-            // With marks of their own, these members could die later and be no news.
-            others.forEach(host -> marks.put(shutOut.contains(host) ? SHUT_OUT : host, brief));
-        } else {
-            others.forEach(host -> marks.put(host, patience(host)));
-            if (!(seen.health() instanceof ClusterHealth.Clear) && (ours.isEmpty() || !others.isEmpty())) {
-                marks.put(QUORUM, defragments ? LONG_DEFRAGMENTATION : brief);
-            }
+        sight.losses().forEach(loss -> marks.put(loss, Duration.ZERO));
+        if (isClear() || !sight.planned().outage()) {
+            findOutage().ifPresent(outage -> marks.put(outage, outagePatience(outage)));
+            findFailed().forEach(host -> marks.put(host, patience(host)));
         }
-        return Optional.of(new Trouble(marks, signs(down, run), true));
+        return Optional.of(new Trouble(marks, this::mayLast, signs(), true));
     }
 
-    private String signs(Set<String> down, Optional<OpenRun> run) {
-        var plan = run.map(open -> open.plan() + "/" + open.state()).orElse("");
-        if (sight.hasRunningPlan()) {
-            return plan;
+    private Optional<String> findOutage() {
+        if (isClear() || sight.isHiddenByLateness()) {
+            return Optional.empty();
         }
-        var silences = sight.seen().endpoints().stream()
+        if (sight.isSilent() && !isPaused()) {
+            return Optional.of(Marks.SILENCE);
+        }
+        var refusing = sight.silent(EndpointView.Silence.REFUSED).size();
+        if (!sight.shutOut().isEmpty()
+                && 2 * refusing < sight.seen().endpoints().size()) {
+            return Optional.of(Marks.SHUT_OUT);
+        }
+        return Optional.of(sight.serves() ? Marks.SPLIT : Marks.QUORUM);
+    }
+
+    /// A member that the bot merely cannot see has no mark, so that its death is still news.
+    private Set<String> findFailed() {
+        var failed = Sight.down(sight.seen());
+        failed.removeAll(sight.planned().down());
+        sight.silent(EndpointView.Silence.BOT_LATE).forEach(failed::remove);
+        sight.shutOut().forEach(failed::remove);
+        return sight.isSilent() ? Set.of() : failed;
+    }
+
+    private boolean mayLast(String mark) {
+        if (!isClear()) {
+            return !(sight.serves() && Marks.isOutage(mark));
+        }
+        var down = Sight.down(sight.seen());
+        return down.contains(mark)
+                || (mark.equals(Marks.DATA_AHEAD)
+                        && !down.isEmpty()
+                        && !sight.planned().lostWrites());
+    }
+
+    /// A new term may mean other data, which is then compared with that of the members that are down.
+    private String signs() {
+        var seen = sight.seen();
+        var plan = seen.exam()
+                .underWay()
+                .map(open -> open.plan() + "/" + open.state())
+                .orElse("");
+        var silences = seen.endpoints().stream()
                 .map(view -> view instanceof EndpointView.Silent silent
                         ? silent.kind().name()
                         : "")
                 .toList();
-        return plan + down + silences + (sight.seen().health() instanceof ClusterHealth.Clear);
+        return plan + Sight.down(seen) + silences + sight.losses().size() + "/"
+                + (seen.health() instanceof ClusterHealth.Clear clear ? clear.term() : 0);
     }
 
-    /// A learner has no vote, and whoever adds one by hand needs a moment to start it.
+    /// Long enough for an election with a split vote, or for the restart of a lone member.
+    private Duration outagePatience(String mark) {
+        if (isPaused()) {
+            return LONG_DEFRAGMENTATION;
+        }
+        var election = brief.multipliedBy(3).dividedBy(5);
+        return (crowded && mark.equals(Marks.SILENCE)) ? election.plus(FOR_THE_OTHERS) : election;
+    }
+
+    private boolean isPaused() {
+        return 2 * sight.defragmenting().size() > sight.seen().endpoints().size();
+    }
+
+    /// A learner has no vote, and whoever adds a member by hand needs a moment to start it.
     private Duration patience(String host) {
         if (sight.defragmenting().contains(host)) {
             return LONG_DEFRAGMENTATION;
         }
-        var isLearner = sight.seen().health() instanceof ClusterHealth.Clear clear
+        var isJoining = sight.seen().health() instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .filter(member -> member.where().equals(host))
-                        .allMatch(Member::learner);
-        return isLearner ? LASTING : brief;
+                        .allMatch(member -> member.learner() || !member.started());
+        return isJoining ? LASTING : brief;
     }
 }

@@ -5,7 +5,9 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Journal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -29,8 +32,13 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
-    /// Alerts bring a look forward, but no closer to the last one.
+    /// Alerts and broken connections bring a look forward, but no closer to the last one.
     private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
+
+    /// A look that is overdue by this much is told. The first ones have their handshakes to make.
+    private static final Duration LATE = Duration.ofSeconds(30);
+
+    private static final Duration LATE_AT_FIRST = Duration.ofMinutes(2);
 
     /// What the lookouts share.
     record Common(
@@ -39,6 +47,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             Quiets quiets,
             OwnNetwork network,
             Pacing pacing,
+            Executor threads,
             Set<ClusterName> withRoommates) {
 
         boolean isCrowded() {
@@ -57,6 +66,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private final Common common;
     private final AlertOwners owners;
+    private final List<OwnLateness> lateness;
     private final Map<ClusterName, Lookout> lookouts = new LinkedHashMap<>();
     private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -70,13 +80,16 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                 .mapToLong(cluster -> cluster.inventory().endpoints().size())
                 .sum();
 
+        var rooms = WatchedRoom.of(inventories, settings);
         common = new Common(
                 settings,
                 around,
                 quiets,
-                new OwnNetwork(inventories, settings, around),
+                new OwnNetwork(rooms, settings, around),
                 new Pacing(endpoints, settings.every(), around.clock()),
+                threads,
                 withRoommates(inventories));
+        lateness = rooms.stream().map(room -> new OwnLateness(room, common)).toList();
         owners = new AlertOwners(watched);
         for (var cluster : watched) {
             var firstSample = common.pacing().firstSample(lookouts.size(), watched.size());
@@ -103,23 +116,40 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                     lookout::round,
                     every.multipliedBy(loops.size()).dividedBy(lookouts.size()));
             loops.put(lookout.name(), loop);
+            lookout.onDisconnect(loop.woken::release);
             threads.execute(loop);
         }
-        if (common.isCrowded()) {
-            Round network = () -> {
-                common.network().round();
+        if (!lateness.isEmpty()) {
+            Round own = () -> {
+                lookAtBot();
                 return every.dividedBy(5);
             };
-            threads.execute(new Loop("my network", network, Duration.ZERO));
+            threads.execute(new Loop("myself", own, Duration.ZERO));
         }
     }
 
-    /// Looks at every cluster once, on this thread. For whoever does not `start` the watch.
-    public void lookOnce() throws InterruptedException {
+    /// Looks at every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the next
+    /// look
+    /// is due.
+    public Duration lookOnce() throws InterruptedException {
+        var due = new ArrayList<>(List.of(common.settings().every()));
         for (var lookout : lookouts.values()) {
-            lookout.round();
+            due.add(lookout.round());
         }
+        lookAtBot();
+        return Collections.min(due);
+    }
+
+    private void lookAtBot() throws InterruptedException {
         common.network().round();
+        for (var room : lateness) {
+            room.round(this::isLateFor);
+        }
+    }
+
+    private boolean isLateFor(ClusterName cluster) {
+        return Objects.requireNonNull(lookouts.get(cluster)).hasMissedMember()
+                || Optional.ofNullable(loops.get(cluster)).filter(Loop::isLate).isPresent();
     }
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
@@ -133,6 +163,11 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                                 .map(until -> "I keep quiet about " + cluster + " until " + Utc.day(until) + ".")
                                 .stream()))
                 .toList();
+    }
+
+    /// When each quiet ends. Answers from memory.
+    public Map<ClusterName, Instant> quiets() {
+        return common.quiets().known();
     }
 
     public Past past(ClusterName cluster) {
@@ -166,11 +201,20 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         alerts.forEach(alert -> finder.apply(alert)
                 .ifPresent(name ->
                         byCluster.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert)));
+        var failures = new ArrayList<Journal.JournalException>();
         byCluster.forEach((name, own) -> {
-            if (Objects.requireNonNull(lookouts.get(name)).take(own)) {
-                Optional.ofNullable(loops.get(name)).ifPresent(loop -> loop.woken.release());
+            try {
+                if (Objects.requireNonNull(lookouts.get(name)).take(own)) {
+                    Optional.ofNullable(loops.get(name)).ifPresent(loop -> loop.woken.release());
+                }
+            } catch (Journal.JournalException e) {
+                failures.add(e);
             }
         });
+        // All are kept in memory all the same.
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
         var known = byCluster.values().stream().mapToInt(List::size).sum();
         return new Taken(known, alerts.size() - known);
     }
@@ -196,11 +240,17 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         /// When the oldest round that has not ended well was due. So a round that keeps failing shows as lag.
         private volatile Duration unseenSince;
 
+        private volatile Duration allowance = LATE_AT_FIRST;
+
         Loop(String name, Round round, Duration first) {
             this.name = name;
             this.round = round;
             due = common.around().clock().elapsed().plus(first);
             unseenSince = due;
+        }
+
+        boolean isLate() {
+            return common.around().clock().elapsed().minus(unseenSince).compareTo(allowance) > 0;
         }
 
         @Override
@@ -223,8 +273,10 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         private void play(Duration began) throws InterruptedException {
             var failedBefore = !due.equals(unseenSince);
             try {
-                due = began.plus(round.play());
+                due = Collections.max(List.of(
+                        began.plus(round.play()), common.around().clock().elapsed()));
                 unseenSince = due;
+                allowance = LATE;
             } catch (RuntimeException e) {
                 due = began.plus(common.settings().every());
                 if (!failedBefore && !threads.isShutdown()) {

@@ -6,6 +6,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -199,6 +200,11 @@ final class ApproversTest {
         @Override
         public boolean showsWhole(RunId run) {
             return true;
+        }
+
+        @Override
+        public void tellUnstored(Place place, Notice.Incident incident) {
+            throw new AssertionError("the outbox has refused " + incident);
         }
 
         @Override

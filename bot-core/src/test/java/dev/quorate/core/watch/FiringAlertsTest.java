@@ -27,6 +27,7 @@ final class FiringAlertsTest {
                 new Surroundings(
                         seen -> seen,
                         _ -> List.of(),
+                        _ -> PlannedEffects.NONE,
                         _ -> Planner.NONE,
                         (_, _) -> {},
                         new Notebook(store),

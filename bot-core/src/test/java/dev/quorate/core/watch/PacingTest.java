@@ -65,7 +65,7 @@ final class PacingTest {
 
         assertThat(pacing.looking(Pacing.Look.CONNECTED, () -> "seen")).isEqualTo("seen");
         assertThat(pacing.looking(Pacing.Look.AFTER_SILENCE, () -> "seen")).isEqualTo("seen");
-        assertThat(pacing.sampling(3, () -> "sampled")).isEmpty();
+        assertThat(pacing.sampling(Pacing.Look.CONNECTED, 3, () -> "sampled")).isEmpty();
     }
 
     @Test
@@ -79,31 +79,38 @@ final class PacingTest {
         var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var notebook = new Notebook(new MemoryJournal().store().outbox());
         var around = new Surroundings(
-                seen -> seen, _ -> List.of(), _ -> Planner.NONE, (_, _) -> {}, notebook, new Roster(Map.of()), clock);
+                seen -> seen,
+                _ -> List.of(),
+                _ -> PlannedEffects.NONE,
+                _ -> Planner.NONE,
+                (_, _) -> {},
+                notebook,
+                new Roster(Map.of()),
+                clock);
         var history = new History(url -> url);
         var glances = new Glances(cluster, around, history, pacing, Duration.ZERO);
-        var explanations = new Explanations(cluster, around, history, pacing);
+        var closerLooks = new CloserLooks(cluster, around, history, pacing, Runnable::run);
         etcd.kill(2);
-        assertThat(explanations.of(Topic.MEMBERS, glances.next(false))).isEmpty();
+        assertThat(closerLooks.await(glances.next(false, false), Duration.ZERO, Duration.ZERO))
+                .isEmpty();
         etcd.kill(3);
-        assertThat(explanations
-                        .of(Topic.MEMBERS, glances.next(false))
-                        .orElseThrow()
-                        .text())
-                .startsWith("prod is without quorum");
+        assertThat(closerLooks.await(glances.next(false, false), Duration.ZERO, Duration.ZERO))
+                .isPresent();
     }
 
     @Test
     void samples_beyond_the_rate_wait_for_time_to_pass() throws InterruptedException {
-        assertThat(pacing.sampling(60, () -> "all at once")).isPresent();
-        assertThat(pacing.sampling(3, () -> "too many")).isEmpty();
+        assertThat(pacing.sampling(Pacing.Look.CONNECTED, 60, () -> "all at once"))
+                .isPresent();
+        assertThat(pacing.sampling(Pacing.Look.CONNECTED, 3, () -> "too many")).isEmpty();
         clock.advance(Duration.ofSeconds(1));
-        assertThat(pacing.sampling(3, () -> "later")).isEqualTo(Optional.of("later"));
+        assertThat(pacing.sampling(Pacing.Look.CONNECTED, 3, () -> "later")).isEqualTo(Optional.of("later"));
     }
 
     @Test
     void a_cluster_in_trouble_is_looked_at_and_sampled_before_the_crowd() throws InterruptedException {
-        assertThat(pacing.sampling(60, () -> "the whole rate")).isPresent();
+        assertThat(pacing.sampling(Pacing.Look.CONNECTED, 60, () -> "the whole rate"))
+                .isPresent();
         hang(Pacing.Look.FIRST, 500);
         hang(Pacing.Look.CONNECTED, 5000);
 

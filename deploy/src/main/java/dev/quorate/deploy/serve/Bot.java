@@ -2,6 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
@@ -29,9 +30,11 @@ import dev.quorate.http.monitoring.Leader;
 import dev.quorate.http.page.Site;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingDeque;
 import org.slf4j.Logger;
@@ -278,6 +281,10 @@ final class Bot {
                 LOG.debug("left out, for the store is away", e);
             }
         }
+    }
+
+    Map<ClusterName, Instant> quiets() {
+        return engine.watch().quiets();
     }
 
     /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.

@@ -6,6 +6,7 @@ import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Store;
@@ -51,6 +52,10 @@ final class ConsoleStandby implements AutoCloseable {
         this.engine = new StandbyEngine(console, grammar, store.inbox(), leader, configuration.people(), clock);
         this.relay = new Relay(store.outbox(), console.chat(), console::show);
         this.leader = leader;
+    }
+
+    ChatPort.Live chat() {
+        return console;
     }
 
     void listen() throws CannotListen {

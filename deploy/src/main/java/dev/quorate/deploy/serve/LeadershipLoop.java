@@ -35,6 +35,7 @@ public final class LeadershipLoop {
     private final Runnable ready;
     private final Web web;
     private final Reloads reloads;
+    private final StorelessWatch storeless;
     private final Object starting = new Object();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
@@ -52,6 +53,7 @@ public final class LeadershipLoop {
         this.access = access;
         this.clock = clock;
         this.ready = ready;
+        storeless = new StorelessWatch(configuration, access, clock);
     }
 
     /// For a configuration without `http`.
@@ -170,22 +172,32 @@ public final class LeadershipLoop {
             made.listen();
             reloads.listening(configuration);
         }
-        var term = election.await(web.pulse()::standingBy);
+        var term = election.await(() -> standBy(election));
         Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);
         return term;
     }
 
+    private void standBy(LeaderElection election) {
+        web.pulse().standingBy();
+        Optional.ofNullable(standbyListener.get())
+                .filter(_ -> election.isStoreAway())
+                .map(StandbyListener::consoles)
+                .ifPresentOrElse(storeless::start, storeless::close);
+    }
+
     private void endStandby() {
+        storeless.close();
         Optional.ofNullable(standbyListener.getAndSet(null)).ifPresent(StandbyListener::close);
     }
 
     /// Ends the turn once, on a signal or on losing the lease. A second caller waits, because it goes on to end the
     /// process or to close the store that is needed to release the lease.
     private synchronized void endTurn() {
-        Optional.ofNullable(turn.getAndSet(null)).ifPresent(LeadershipLoop::end);
+        Optional.ofNullable(turn.getAndSet(null)).ifPresent(this::end);
     }
 
-    private static void end(Turn turn) {
+    private void end(Turn turn) {
+        storeless.keepQuiets(turn.bot().quiets());
         var parked = turn.bot().stop(PARKING);
         if (parked) {
             turn.whenQuiet().run();

@@ -3,6 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.core.engine.EndpointChooser;
 import dev.quorate.core.engine.StandbyHandler;
+import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.deploy.chats.ChatService.Connection;
@@ -47,6 +48,10 @@ final class StandbyListener implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    List<ChatPort.Live> consoles() {
+        return consoles.stream().map(ConsoleStandby::chat).toList();
     }
 
     /// Called when this bot becomes leader. `close` follows when the leader starts listening.

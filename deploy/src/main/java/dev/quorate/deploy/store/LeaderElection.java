@@ -33,6 +33,7 @@ public final class LeaderElection implements AutoCloseable {
     private final Clock clock;
     private final Standby standby;
     private String said = "";
+    private boolean isStoreAway;
     private volatile Optional<Term> owed = Optional.empty();
 
     /// Throws JournalException if the database does not exist or this bot cannot use it.
@@ -114,6 +115,11 @@ public final class LeaderElection implements AutoCloseable {
         return standby.leader();
     }
 
+    /// Whether the last try to lead failed at the database.
+    public boolean isStoreAway() {
+        return isStoreAway;
+    }
+
     /// A leader's turn.
     public record Term(OpenStore open, PostgresqlJournal journal, Thread beats) {
         /// Blocks until the lease is lost, and returns the reason.
@@ -142,9 +148,11 @@ public final class LeaderElection implements AutoCloseable {
                 owed = Optional.empty();
             }
             var journal = standby.lead();
+            isStoreAway = false;
             say(standby.leader().map(name -> "standing by: " + name + " leads").orElse("nobody leads"));
             return journal;
         } catch (JournalException e) {
+            isStoreAway = true;
             say("standing by: " + e.getMessage());
             return Optional.empty();
         }

@@ -14,13 +14,17 @@ import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.mattermost.FakeMattermost;
+import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -117,6 +121,55 @@ final class WatchedChatsTest {
         assertThat(discord.violations()).isEmpty();
         assertThat(record("list")).contains("Keep quiet about prod until", "bob");
         assertThat(record("verify")).contains("matches its hashes");
+    }
+
+    @Test
+    void a_lost_quorum_is_called_and_ended_while_the_store_refuses_every_write() throws SQLException {
+        try (var _ = new Serving();
+                var store = DriverManager.getConnection(
+                        "jdbc:sqlite:" + folder.folder().resolve("quorate.db"));
+                var sql = store.createStatement()) {
+            for (var table : List.of("letter", "memo")) {
+                sql.execute("create trigger no_" + table + " before insert on " + table
+                        + " begin select raise(abort, 'full'); end");
+            }
+            cluster.kill(2);
+            cluster.kill(3);
+            awaitInAllChats("prod is without quorum");
+            assertThat(discord.rings()).singleElement().asString().contains(DISCORD_ALICE);
+
+            cluster.revive(2);
+            cluster.revive(3);
+            awaitInAllChats("Over. prod is healthy");
+        }
+        assertThat(inSlack("prod is")).hasSize(1);
+        assertThat(slack.violations()).isEmpty();
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    @Test
+    void a_lost_quorum_that_takes_the_bots_database_with_it_is_called(@TempDir Path data) throws IOException {
+        try (var database = PostgresServer.in(data)) {
+            folder.write(Files.readString(folder.file())
+                    .replace(
+                            "sqlite:quorate.db",
+                            database.url() + "\nstore-password-file: etcd-password\nstore-folder: ."));
+            try (var _ = new Serving()) {
+                database.kill();
+                cluster.kill(2);
+                cluster.kill(3);
+                awaitInAllChats("My own database is away too");
+                assertThat(inSlack("My own database is away too").toString())
+                        .contains("prod is without quorum", "<@" + ALICE + ">")
+                        .doesNotContain("say:");
+
+                database.comeBack();
+                Await.until(
+                        "the leader's own message, with its cure",
+                        () -> !inSlack("say:").isEmpty());
+            }
+        }
+        assertThat(cluster.acts()).isEmpty();
     }
 
     private void awaitInAllChats(String words) {

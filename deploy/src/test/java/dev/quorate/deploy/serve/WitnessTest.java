@@ -60,6 +60,11 @@ final class WitnessTest {
         }
 
         @Override
+        public void tellUnstored(Place place, Notice.Incident incident) {
+            throw new AssertionError("the outbox has refused " + incident);
+        }
+
+        @Override
         public void collect() {
             // The messages are never collected.
         }

@@ -6,6 +6,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
@@ -159,6 +160,11 @@ final class ReleasedStore {
         @Override
         public boolean showsWhole(RunId run) {
             return true;
+        }
+
+        @Override
+        public void tellUnstored(Place place, Notice.Incident incident) {
+            throw new AssertionError("the outbox has refused " + incident);
         }
 
         @Override

@@ -17,10 +17,12 @@ import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.simulation.SeededScheduler;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 /// One process of the bot, with a console. Its threads run only when they are given a turn, so dropping it is a kill.
 final class MemoryBot implements ChatPort.Live {
     static final String THREAD = "night";
+    static final String WATCH = "watch";
 
     private static final String ROOM = "console:ops";
     private static final int BRIEF = 8;
@@ -39,13 +42,20 @@ final class MemoryBot implements ChatPort.Live {
 
     private final SeededScheduler scheduler = new SeededScheduler();
     private final Engine engine;
+    private final Optional<Clock> watching;
     private final Consumer<Line> room;
     private final Set<String> shownCards = new HashSet<>();
 
-    MemoryBot(SimulatedCluster cluster, Store store, Clock clock, Consumer<Line> room) {
+    MemoryBot(SimulatedCluster cluster, Store store, Clock clock, boolean isWatched, Consumer<Line> room) {
+        watching = Optional.of(clock).filter(_ -> isWatched);
         this.room = room;
         var watched = new Watched(cluster.inventory(List.of(ROOM)), cluster, cluster);
-        engine = new Engine(new Parts(List.of(watched), Runbooks.all(), Policy.standard(), PEOPLE, store, clock));
+        engine = new Engine(
+                new Parts(List.of(watched), Runbooks.all(), Policy.standard(), PEOPLE, store, clock),
+                isWatched
+                        ? new WatchSettings(
+                                Map.of(watched.inventory().name(), Set.of("etcd-oncall")), false, WatchSettings.EVERY)
+                        : WatchSettings.OFF);
     }
 
     private static Account account(String name) {
@@ -54,7 +64,21 @@ final class MemoryBot implements ChatPort.Live {
 
     void start() {
         engine.connect(List.of(this));
-        run(engine::recover);
+        run(() -> {
+            engine.recover();
+            watching.ifPresent(clock -> scheduler.begin(WATCH, () -> watch(clock)));
+        });
+    }
+
+    /// No broken connection brings a look forward, as with frozen hosts.
+    private void watch(Clock clock) {
+        try {
+            while (true) {
+                clock.pause(engine.watch().lookOnce());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     void tick() {
@@ -130,6 +154,9 @@ final class MemoryBot implements ChatPort.Live {
             case Notice.Abridged(var whole, _) -> post(whole);
             case Notice.Timed(var answer, _) -> post(answer);
             case Notice.Answered _, Notice.Offered _, Notice.AlreadyAsked _ -> post("answer", "", "", notice.text());
+            case Notice.Incident told
+            when told.stage() == Notice.Incident.Stage.BEGUN && !told.calls().isEmpty() ->
+                post("call", "", "", told.text());
             case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
         }
     }

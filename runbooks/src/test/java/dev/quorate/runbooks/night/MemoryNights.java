@@ -7,6 +7,10 @@ final class MemoryNights {
     private MemoryNights() {}
 
     public static void main(String[] arguments) throws IOException {
-        Nights.of(arguments).playOn(MemoryStage::new, "deploy/testbed/nights --simulated");
+        var isWatched = Boolean.getBoolean("nights.watch");
+        Nights.of(arguments)
+                .playOn(
+                        isWatched ? WatchedStage::new : MemoryStage::new,
+                        "deploy/testbed/nights --simulated" + (isWatched ? " --watch" : ""));
     }
 }

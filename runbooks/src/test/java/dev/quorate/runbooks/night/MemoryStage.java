@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 
 /// The simulated cluster and a whole bot, in simulated time and on the caller's thread. The seed decides the order of
 /// the bot's threads, so a night repeats exactly.
-final class MemoryStage implements Stage {
+class MemoryStage implements Stage {
     private static final String NAME = "prod-eu";
     private static final String UNIT = "etcd2.service";
     private static final String DATA = "/var/lib/etcd2";
@@ -56,10 +56,16 @@ final class MemoryStage implements Stage {
     private final FailingStore disk = new FailingStore(memory, Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
     private final Queue<Line> room = new ArrayDeque<>();
     private final BitSet acknowledged = new BitSet();
+    private final boolean isWatched;
     private MemoryBot bot;
     private Duration lastNews = Duration.ZERO;
 
     MemoryStage(Night night) {
+        this(night, false);
+    }
+
+    MemoryStage(Night night, boolean isWatched) {
+        this.isWatched = isWatched;
         shape = night.cluster();
         random = new Random(night.seed() * 0x9E3779B97F4A7C15L);
         cluster = new SimulatedCluster(
@@ -88,14 +94,26 @@ final class MemoryStage implements Stage {
 
     private MemoryBot startBot() {
         var store = new Store(disk, disk, disk, Disk.ENDLESS, Spool.NONE, memory.sightings());
-        var started = new MemoryBot(cluster, store, clock, room::add);
+        var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
+            noteLine(line);
+            room.add(line);
+        });
         started.start();
         return started;
     }
 
+    /// Runs when the bot posts a line.
+    void noteLine(Line line) {}
+
+    /// Runs after a time in which the bot could have run.
+    void noteIdle(Duration idle) {}
+
     /// Nothing changes while a step waits in vain, so its pauses grow. Otherwise polling would be most of a night's
     /// cost.
     private Duration stretch(Duration pause) {
+        if (Thread.currentThread().getName().equals(MemoryBot.WATCH)) {
+            return pause;
+        }
         var idle = time.elapsed().minus(lastNews);
         return Collections.max(List.of(pause, Collections.min(List.of(idle.multipliedBy(3), LONGEST_PAUSE))));
     }
@@ -132,7 +150,10 @@ final class MemoryStage implements Stage {
     public Optional<Line> hear(Duration patience) {
         var deadline = time.elapsed().plus(patience);
         while (room.isEmpty()) {
-            if (!bot.takeTurn(random) && !time.goOn(deadline)) {
+            var before = time.elapsed();
+            var goesOn = bot.takeTurn(random) || time.goOn(deadline);
+            noteIdle(time.elapsed().minus(before));
+            if (!goesOn) {
                 return Optional.empty();
             }
         }

@@ -92,7 +92,8 @@ public record Nights(Path folder, long firstSeed, long count, Duration time, boo
 
     private static String summarize(Verdict verdict) {
         return verdict.events().stream()
-                .filter(event -> Stream.of("fault: ", "outcome: ", "commands: ").anyMatch(event::startsWith))
+                .filter(event -> Stream.of("fault: ", "outcome: ", "commands: ", "called: ")
+                        .anyMatch(event::startsWith))
                 .collect(Collectors.joining(", "));
     }
 

@@ -38,7 +38,7 @@ public final class Operator {
     }
 
     public static Verdict play(Night night, Stage stage) {
-        return new Operator(night, stage).play();
+        return stage.amend(new Operator(night, stage).play());
     }
 
     private Verdict play() {

@@ -51,6 +51,11 @@ public interface Stage extends AutoCloseable {
     /// Changes nothing, and may be called while a run is under way.
     Truth inspect();
 
+    /// Adds what only the stage has judged, when the operator is done.
+    default Verdict amend(Verdict verdict) {
+        return verdict;
+    }
+
     @Override
     void close();
 }

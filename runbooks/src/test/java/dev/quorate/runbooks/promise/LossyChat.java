@@ -1,6 +1,8 @@
 package dev.quorate.runbooks.promise;
 
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +16,11 @@ final class LossyChat implements ChatPort.Queued {
     @Override
     public String chat() {
         return "slack";
+    }
+
+    @Override
+    public void tellUnstored(Place place, Notice.Incident incident) {
+        throw new AssertionError("the outbox has refused " + incident);
     }
 
     @Override

@@ -43,6 +43,11 @@ final class FaultyChat implements ChatPort.Queued {
     }
 
     @Override
+    public void tellUnstored(Place place, Notice.Incident incident) {
+        throw new AssertionError("the outbox has refused " + incident);
+    }
+
+    @Override
     public void collect() {
         if (!coming) {
             coming = true;

@@ -134,6 +134,11 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     @Override
+    public void tellUnstored(Place place, Notice.Incident incident) {
+        throw new AssertionError("the outbox has refused " + incident);
+    }
+
+    @Override
     public void collect() {
         // Tests read the outbox themselves.
     }

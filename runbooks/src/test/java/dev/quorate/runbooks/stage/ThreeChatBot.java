@@ -113,6 +113,11 @@ public final class ThreeChatBot implements AutoCloseable {
         }
 
         @Override
+        public void tellUnstored(Place place, Notice.Incident incident) {
+            throw new AssertionError("the outbox has refused " + incident);
+        }
+
+        @Override
         public void collect() {
             if (broken.contains(name)) {
                 throw new IllegalStateException(name + " is broken");

@@ -28,11 +28,7 @@ final class CallsTest {
     }
 
     private List<String> calls() {
-        return bot.told().stream()
-                .filter(told -> told.stage() == Notice.Incident.Stage.BEGUN
-                        && !told.calls().isEmpty())
-                .map(Notice.Incident::text)
-                .toList();
+        return bot.calls();
     }
 
     private void losesItsQuorumForAMinute() throws InterruptedException {
@@ -56,15 +52,26 @@ final class CallsTest {
     }
 
     @Test
-    void a_quorum_that_comes_and_goes_calls_people_again_only_when_it_stays_away() throws InterruptedException {
+    void a_quorum_that_comes_and_goes_calls_people_each_time() throws InterruptedException {
         bot.cluster().kill(2);
-        for (var time = 0; time < 4; time++) {
+        for (var time = 1; time <= 3; time++) {
             losesItsQuorumForAMinute();
-            bot.seconds(60);
+            bot.seconds(10);
+            assertThat(calls()).hasSize(time);
         }
+    }
+
+    @Test
+    void a_member_that_dies_again_under_an_open_message_is_called_once_it_stays_away() throws InterruptedException {
+        bot.cluster().addExternally(Url.parse("http://10.0.1.9:2380").orElseThrow());
+        bot.cluster().kill(2);
+        bot.seconds(180);
+        bot.cluster().revive(2);
+        bot.seconds(60);
+        bot.cluster().kill(2);
+        bot.seconds(280);
         assertThat(calls()).hasSize(1);
-        bot.cluster().kill(3);
-        bot.passes(Duration.ofMinutes(6));
+        bot.seconds(40);
         assertThat(calls()).hasSize(2);
     }
 
@@ -99,25 +106,24 @@ final class CallsTest {
     void a_bot_that_is_too_slow_says_so_and_still_calls_for_an_outage() throws InterruptedException {
         bot.site().etcd().tooSlowFor.addAll(List.of("10.0.1.1", "10.0.1.2", "10.0.1.3"));
         bot.seconds(60);
-        assertThat(calls())
-                .singleElement()
-                .asString()
-                .startsWith("I cannot see prod.")
-                .contains("My own machine is too slow");
+        bot.passes(Duration.ofHours(1));
+        assertThat(bot.told()).hasSize(1);
+        assertThat(bot.message().text()).startsWith("I am late").doesNotContain("prod");
+        assertThat(calls()).isEmpty();
         bot.cluster().kill(2);
         bot.cluster().kill(3);
         bot.seconds(20);
-        assertThat(calls()).hasSize(2).last().asString().contains("on 10.0.1.2 is stopped", "on 10.0.1.3 is stopped");
+        assertThat(calls()).singleElement().asString().contains("on 10.0.1.2 is stopped", "on 10.0.1.3 is stopped");
     }
 
     @Test
     void the_death_of_a_member_that_the_bot_was_too_slow_for_is_news() throws InterruptedException {
         bot.site().etcd().tooSlowFor.add("10.0.1.2");
         bot.seconds(60);
-        assertThat(bot.message().text()).contains("My own machine is too slow").doesNotContain("is down");
+        assertThat(bot.message().text()).startsWith("I am late").doesNotContain("is down");
         bot.cluster().kill(2);
         bot.seconds(20);
-        assertThat(calls()).hasSize(2).last().asString().contains("on 10.0.1.2 is stopped");
+        assertThat(calls()).singleElement().asString().contains("on 10.0.1.2 is stopped");
     }
 
     @Test

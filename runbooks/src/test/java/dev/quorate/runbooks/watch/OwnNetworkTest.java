@@ -37,6 +37,16 @@ final class OwnNetworkTest {
     }
 
     @Test
+    void a_cluster_that_goes_silent_later_is_not_hidden_by_the_open_message() throws InterruptedException {
+        bot.sites.stream().limit(2).forEach(site -> site.etcd().cutOff = true);
+        bot.seconds(300);
+        bot.sites.getLast().etcd().cutOff = true;
+        bot.seconds(300);
+
+        assertThat(bot.calls()).hasSize(2).last().asString().startsWith("I cannot reach a, b, c.");
+    }
+
+    @Test
     void a_cluster_that_stays_silent_afterwards_gets_its_own_message() throws InterruptedException {
         bot.sites.forEach(site -> site.etcd().cutOff = true);
         bot.seconds(60);

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.Spool;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
@@ -23,6 +27,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
@@ -39,6 +44,9 @@ import java.util.stream.Stream;
 /// A bot with one room, whose watch looks when the test lets time pass.
 final class WatchingBot implements AutoCloseable {
     private static final String ROOM = "console:ops";
+    private static final Rule ONE_APPROVAL = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+    private static final Policy POLICY = new Policy(
+            Map.of(Risk.CHANGING, ONE_APPROVAL, Risk.DESTRUCTIVE, ONE_APPROVAL, Risk.DISASTER, ONE_APPROVAL));
 
     /// `hosts` can hold a run up.
     record Site(SimulatedCluster cluster, Gauges etcd, PortInterceptor hosts) {}
@@ -48,7 +56,9 @@ final class WatchingBot implements AutoCloseable {
     final ScriptedChat chat = new ScriptedChat("console");
     final List<Site> sites = new ArrayList<>();
 
-    private final Store store = journal.store();
+    final FailingStore disk = new FailingStore(journal.store(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
+    private final Store store = new Store(
+            disk, disk, disk, Disk.ENDLESS, Spool.NONE, journal.store().sightings());
     private final boolean speaks;
     private Engine engine;
     private int said;
@@ -77,7 +87,7 @@ final class WatchingBot implements AutoCloseable {
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
         var made = new Engine(
-                new Parts(clusters, Runbooks.all(), Policy.standard(), people, store, clock),
+                new Parts(clusters, Runbooks.all(), POLICY, people, store, clock),
                 new WatchSettings(onCall, true, WatchSettings.EVERY));
         made.connect(List.of(chat));
         made.recover();
@@ -143,6 +153,15 @@ final class WatchingBot implements AutoCloseable {
         return chat.told().stream()
                 .flatMap(told ->
                         told.notice() instanceof Notice.Incident incident ? Stream.of(incident) : Stream.empty())
+                .toList();
+    }
+
+    /// The texts with which people were called.
+    List<String> calls() {
+        return told().stream()
+                .filter(told -> told.stage() == Notice.Incident.Stage.BEGUN
+                        && !told.calls().isEmpty())
+                .map(Notice.Incident::text)
                 .toList();
     }
 

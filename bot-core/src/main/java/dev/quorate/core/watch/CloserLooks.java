@@ -1,0 +1,137 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.plan.Detail;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks at the hosts of one cluster beside its glances, so that a host that hangs holds back neither a call nor the
+/// next
+/// glance. One thread calls it.
+final class CloserLooks {
+    private static final Logger LOG = LoggerFactory.getLogger(CloserLooks.class);
+
+    /// A look fits every sight with the same situation.
+    private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
+        static Situation of(Sight sight) {
+            return new Situation(
+                    sight.seen().health() instanceof ClusterHealth.Clear,
+                    Sight.down(sight.seen()),
+                    sight.losses(),
+                    sight.seen().exam().underWay().map(OpenRun::state).stream().toList());
+        }
+
+        boolean isUrgent() {
+            return !serves || !losses.isEmpty();
+        }
+    }
+
+    private record Begun(Situation situation, CompletableFuture<Optional<ClusterState>> result) {}
+
+    private final ClusterReader cluster;
+    private final Surroundings around;
+    private final History history;
+    private final Pacing pacing;
+    private final Executor threads;
+    private Optional<Begun> begun = Optional.empty();
+    private boolean hasHadItsRound;
+
+    CloserLooks(ClusterReader cluster, Surroundings around, History history, Pacing pacing, Executor threads) {
+        this.cluster = LightReads.closely(cluster);
+        this.around = around;
+        this.history = history;
+        this.pacing = pacing;
+        this.threads = around.clock().isRealTime() ? threads : Runnable::run;
+    }
+
+    /// A result is good for one round.
+    void beginRound() {
+        begun = begun.filter(_ -> !hasHadItsRound);
+        hasHadItsRound = begun.filter(look -> look.result().isDone()).isPresent();
+    }
+
+    boolean isUnderWay() {
+        return begun.isPresent() && !hasHadItsRound;
+    }
+
+    /// Waits for `first` if the look begins now, else for `further`. Empty if it takes longer, fails, or has to wait
+    /// for its
+    /// turn.
+    Optional<ClusterState> await(Sight sight, Duration first, Duration further) throws InterruptedException {
+        var situation = Situation.of(sight);
+        var isNew = begun.filter(look -> look.situation().equals(situation)).isEmpty();
+        if (isNew) {
+            if (begun.filter(
+                            look -> !look.result().isDone() && (look.situation().isUrgent() || !situation.isUrgent()))
+                    .isPresent()) {
+                return Optional.empty();
+            }
+            hasHadItsRound = false;
+            begun = Optional.of(
+                    new Begun(situation, CompletableFuture.supplyAsync(() -> inTurn(sight, situation), threads)));
+        }
+        try {
+            var seen = begun.orElseThrow().result().get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
+            hasHadItsRound = true;
+            return seen;
+        } catch (TimeoutException _) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            LOG.error("the look at the hosts of {} has failed", sight.seen().name(), e.getCause());
+            hasHadItsRound = true;
+            return Optional.empty();
+        }
+    }
+
+    private Optional<ClusterState> inTurn(Sight sight, Situation situation) {
+        try {
+            return situation.isUrgent()
+                    ? Optional.of(pacing.looking(Pacing.Look.OUTAGE, () -> closerLook(sight)))
+                    : pacing.examining(() -> closerLook(sight));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private ClusterState closerLook(Sight sight) throws InterruptedException {
+        var look = new Checkups(around.remembering(), around.clock())
+                .at(cluster, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var vitals = new HashMap<>(look.exam().endpoints());
+        vitals.replaceAll((endpoint, read) -> sight.seen()
+                .exam()
+                .of(endpoint)
+                .map(known -> together(known, read))
+                .orElse(read));
+        return look.with(
+                new Examination(look.exam().hosts(), vitals, around.runs().apply(look.name()), history.past()));
+    }
+
+    /// Takes the older of the watch's samples, since the newer one may be seconds old. The closer look does not wait
+    /// for the metrics of a member that is late.
+    private static Vitals together(Vitals known, Vitals read) {
+        if (known.samples().isEmpty()) {
+            return read;
+        }
+        var samples = read.latest()
+                .map(newest -> List.of(known.samples().getFirst(), newest))
+                .orElse(known.samples());
+        return read.sampledAgain(samples, read.peerPort());
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Sighting;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Follows one cluster's revision from look to look. Clients can soon write it up again, so no fall may be missed.
+final class Revisions {
+
+    private record Served(ClusterState seen, ClusterHealth.Clear health, boolean hadGivenUpWrites) {}
+
+    private Optional<Served> last = Optional.empty();
+    private Optional<Instant> fell = Optional.empty();
+
+    /// Returns the last look with a quorum, if the cluster has less now.
+    Optional<ClusterState> findHigher(ClusterState now) {
+        return last.filter(then -> now.health() instanceof ClusterHealth.Clear clear
+                        && clear.id().equals(then.health().id())
+                        && clear.revision() < then.health().revision())
+                .map(Served::seen);
+    }
+
+    /// Notes a look that has the cluster's past, and returns the marks of its losses. A further fall has a mark of its
+    /// own.
+    Set<String> noteLosses(ClusterState seen, PlannedEffects planned) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return Set.of();
+        }
+        var lost = new Copies(seen, clear).lost();
+        var isAnnounced =
+                planned.lostWrites() && last.filter(Served::hadGivenUpWrites).isEmpty();
+        if (lost.isEmpty() || isAnnounced) {
+            fell = Optional.empty();
+        } else if (findHigher(seen).isPresent()) {
+            fell = Optional.of(seen.at());
+        }
+        last = Optional.of(new Served(seen, clear, planned.lostWrites()));
+        return Stream.concat(
+                        lost.filter(_ -> !planned.lostWrites()).map(Sighting::revision).stream(),
+                        fell.map(Instant::toEpochMilli).stream())
+                .map(number -> Marks.LOST_DATA + number)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,143 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.watch.Notebook;
+import dev.quorate.core.watch.Quiets;
+import dev.quorate.deploy.chats.ChatService.Dependencies;
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemResolver;
+import dev.quorate.runbooks.Runbooks;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches the clusters while the database is away, so that this bot cannot lead. A database under Patroni goes away
+/// exactly when etcd loses its quorum. It hears nobody, can change nothing, and tells only what is critical.
+final class StorelessWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StorelessWatch.class);
+    private static final String NO_COMMANDS =
+            "My own database is away too. Until it is back I take no commands, but `quorate diagnose` works on my"
+                    + " machine. I will not update this message afterwards.";
+
+    private final Configuration configuration;
+    private final Access access;
+    private final Clock clock;
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private Map<ClusterName, Instant> quiets = Map.of();
+    private boolean isOn;
+
+    StorelessWatch(Configuration configuration, Access access, Clock clock) {
+        this.configuration = configuration;
+        this.access = access;
+        this.clock = clock;
+    }
+
+    /// Takes over each `quiet` from a turn as leader that ends.
+    synchronized void keepQuiets(Map<ClusterName, Instant> ends) {
+        quiets = Map.copyOf(ends);
+    }
+
+    /// Does nothing if it is on already. A failure is only logged, so that the bot still leads when it can.
+    synchronized void start(List<ChatPort.Live> consoles) {
+        if (isOn || configuration.watch().onCall().isEmpty()) {
+            return;
+        }
+        isOn = true;
+        try {
+            watch(consoles);
+            LOG.warn("the store is away, so I watch the clusters without it");
+        } catch (RuntimeException e) {
+            LOG.error("I cannot watch the clusters without the store", e);
+        }
+    }
+
+    private void watch(List<ChatPort.Live> consoles) {
+        var store = new MemoryJournal().store();
+        quiets.forEach(new Quiets(new Notebook(store.outbox()), clock)::set);
+        var clusters = configuration.clusters().stream().map(this::readOnly).toList();
+        var engine = new Engine(
+                new Parts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
+                configuration.watch());
+        opened.push(engine);
+        var chats = new ArrayList<ChatPort>();
+        consoles.forEach(console -> chats.add(new CriticalOnly(console.chat(), console::tell)));
+        var dependencies =
+                new Dependencies(store, configuration.people()::approvers, engine::via, clock, Optional.empty());
+        for (var service : new ChatConnections(configuration.chats().services(), dependencies).leading(engine)) {
+            opened.addLast(service);
+            if (service.chat() instanceof ChatPort.Queued chat) {
+                chats.add(new CriticalOnly(chat.chat(), chat::tellUnstored));
+            }
+        }
+        engine.connect(chats);
+        engine.watch().start();
+    }
+
+    private Watched readOnly(ClusterSettings cluster) {
+        var ports = access.into(cluster);
+        ports.open().forEach(opened::push);
+        return Watched.of(
+                cluster.inventory(),
+                new LeaderOnlyEtcd(ports.etcd(), () -> false),
+                new LeaderOnlyHosts(ports.hosts(), () -> false),
+                new SystemResolver());
+    }
+
+    /// It can be started again.
+    @Override
+    public synchronized void close() {
+        isOn = false;
+        while (!opened.isEmpty()) {
+            try {
+                opened.pop().close();
+            } catch (Exception e) {
+                LOG.warn("a part of the watch did not close", e);
+            }
+        }
+    }
+
+    /// Without the store it is unknown what people have been told, so lesser trouble would only be repeated.
+    private record CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room, Set<String> passed)
+            implements ChatPort.Live {
+        CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room) {
+            this(chat, room, ConcurrentHashMap.newKeySet());
+        }
+
+        @Override
+        public void tell(Place place, Notice notice) {
+            if (notice instanceof Notice.Incident(var id, var cluster, var stage, var report, var calls)
+                    && (passed.contains(id)
+                            || (cluster.isEmpty() && !calls.isEmpty())
+                            || report.findings().stream()
+                                    .anyMatch(finding -> finding.severity() == Severity.CRITICAL))) {
+                passed.add(id);
+                var rows = new ArrayList<>(report.rows());
+                rows.add(1, Report.Row.text(NO_COMMANDS));
+                room.accept(
+                        place,
+                        new Notice.Incident(id, cluster, stage, Report.of(rows).about(report.findings()), calls));
+            }
+        }
+    }
+}

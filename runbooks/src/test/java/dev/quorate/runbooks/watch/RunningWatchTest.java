@@ -1,0 +1,146 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
+import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.runbooks.Runbooks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/// The watch on its own threads, in real time.
+final class RunningWatchTest {
+    private static final ClusterName PROD = new ClusterName("prod");
+
+    private final Clock clock = new RealClock();
+    private final SimulatedCluster cluster = new SimulatedCluster(PROD, 3, clock);
+    private final ScriptedChat chat = new ScriptedChat("console");
+    private final CountDownLatch hostsAnswer = new CountDownLatch(1);
+    private final CountDownLatch hostsAsked = new CountDownLatch(1);
+    private volatile Runnable disconnect = () -> {};
+
+    private record RealClock() implements Clock {
+        @Override
+        public Instant now() {
+            return Instant.now();
+        }
+
+        @Override
+        public boolean isRealTime() {
+            return true;
+        }
+
+        @Override
+        public void pause(Duration time) throws InterruptedException {
+            var _ = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private final class Ports implements ForwardingEtcd, ForwardingHosts {
+        @Override
+        public EtcdPort etcd() {
+            return cluster;
+        }
+
+        @Override
+        public HostPort hosts() {
+            return cluster;
+        }
+
+        @Override
+        public void onDisconnect(Runnable listener) {
+            disconnect = listener;
+        }
+
+        @Override
+        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+            hostsAsked.countDown();
+            try {
+                hostsAnswer.await();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+            return cluster.look(host, focus, deadline);
+        }
+    }
+
+    private Engine watchEvery(Duration every) {
+        var watched = new Watched(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
+        var engine = new Engine(
+                new Parts(
+                        List.of(watched),
+                        Runbooks.all(),
+                        Policy.standard(),
+                        new Roster(Map.of()),
+                        new MemoryJournal().store(),
+                        clock),
+                new WatchSettings(Map.of(PROD, Set.of()), false, every));
+        engine.connect(List.of(chat));
+        engine.watch().start();
+        return engine;
+    }
+
+    private Notice.Incident awaitMessage(String words) {
+        return Await.value(
+                words,
+                () -> chat.told().stream()
+                        .map(told -> (Notice.Incident) told.notice())
+                        .filter(told -> told.text().contains(words))
+                        .findFirst());
+    }
+
+    @Test
+    void a_broken_connection_makes_it_look_at_once() {
+        try (var engine = watchEvery(Duration.ofDays(1))) {
+            Await.until(
+                    "the first look", () -> engine.watch().clusters().getFirst().state() == ClusterView.State.HEALTHY);
+            cluster.kill(2);
+            disconnect.run();
+
+            Await.until(
+                    "a second look", () -> engine.watch().clusters().getFirst().state() == ClusterView.State.DEGRADED);
+            assertThat(chat.told()).isEmpty();
+        }
+    }
+
+    @Test
+    void hosts_that_hang_hold_back_no_call_and_their_cause_follows_as_an_edit() {
+        try (var _ = watchEvery(Duration.ofMillis(300))) {
+            cluster.kill(2);
+            Await.latch("a look at the hosts", hostsAsked);
+            cluster.kill(3);
+            var call = awaitMessage("without quorum");
+            assertThat(call.stage()).isEqualTo(Notice.Incident.Stage.BEGUN);
+            assertThat(call.report().buttons()).containsExactly("diagnose");
+
+            hostsAnswer.countDown();
+            assertThat(awaitMessage("on 10.0.1.3 is stopped").id()).isEqualTo(call.id());
+        }
+    }
+}
