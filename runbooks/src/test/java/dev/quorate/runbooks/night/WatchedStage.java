@@ -25,6 +25,7 @@ final class WatchedStage extends MemoryStage {
 
     @Override
     public boolean inject(Fault fault) {
+        showTruth();
         judge.noteFault();
         if (fault.kind() == Fault.Kind.BOT_DISK_FULL) {
             judge.noteRebuilding(false);
