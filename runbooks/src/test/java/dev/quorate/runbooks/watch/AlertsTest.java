@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +182,18 @@ final class AlertsTest {
         bot.restarts();
         bot.seconds(60);
         assertThat(bot.message().text()).contains(said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void an_alert_on_another_program_is_passed_on_while_members_are_down(int dead) throws InterruptedException {
+        IntStream.rangeClosed(1, dead).forEach(bot.cluster()::kill);
+        bot.seconds(60);
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "PostgresDown", "ip", "10.0.1.1"), ""));
+
+        assertThat(bot.messages()).hasSize(2);
+        assertThat(bot.messages().getFirst().text()).doesNotContain("PostgresDown");
+        assertThat(bot.messages().getLast().text()).contains("`PostgresDown`. I pass it on unchecked.");
     }
 
     @Test
