@@ -72,12 +72,23 @@ record PastRun(
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
                         || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
-                gaveBackServingCluster(run)
-                        ? List.of()
-                        : plan.focus().stream().map(HostFocus::address).toList(),
+                gaveBackServingCluster(run) ? List.of() : hosts(run),
                 plan.leftToJoin(),
                 plan.ask().runbook().startsWith("replace-"),
                 entries.getLast().at());
+    }
+
+    /// A host that is gone has no focus, but a plan that has removed its member has dealt with it.
+    private static List<Address> hosts(Progress run) {
+        var plan = run.request().plan();
+        var removed = plan.actions(Action.RemoveMember.class)
+                .filter(_ -> run.state() == RunState.DONE)
+                .flatMap(removal ->
+                        plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
+                .map(seat -> seat.peerUrl().address());
+        return Stream.concat(plan.focus().stream().map(HostFocus::address), removed)
+                .distinct()
+                .toList();
     }
 
     /// Only the restore of a cluster that serves begins with a snapshot.
