@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -55,6 +56,13 @@ final class Glances {
     private final Revisions revisions = new Revisions();
     private Optional<Sight> last = Optional.empty();
     private Duration sampleDue;
+    private volatile CompletableFuture<Boolean> hurried = new CompletableFuture<>();
+
+    /// Lets a look that waits for its turn go first. Any thread may call it.
+    void hurry() {
+        hurried.complete(true);
+    }
+
     private Optional<Duration> shaken = Optional.empty();
 
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
@@ -90,7 +98,10 @@ final class Glances {
         var kind = last.map(before ->
                         before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
                 .orElse(Pacing.Look.FIRST);
-        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, observer::lookAtEndpoints);
+        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, hurried, () -> {
+            hurried = new CompletableFuture<>();
+            return observer.lookAtEndpoints();
+        });
         var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
         var now = around.clock().elapsed();

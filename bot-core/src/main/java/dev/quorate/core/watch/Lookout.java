@@ -76,6 +76,7 @@ final class Lookout implements Incidents.Explainer {
     void onDisconnect(Runnable wake) {
         cluster.etcd().onDisconnect(() -> {
             isSuspect.set(true);
+            glances.hurry();
             wake.run();
         });
     }
