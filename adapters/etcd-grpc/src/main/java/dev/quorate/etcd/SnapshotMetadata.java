@@ -51,6 +51,7 @@ final class SnapshotMetadata {
             note.setProperty("proof.time", proof.at().toString());
             note.setProperty("proof.detail", proof.detail());
             proof.keys().ifPresent(keys -> note.setProperty("proof.keys", Long.toString(keys)));
+            proof.unleasedKeys().ifPresent(keys -> note.setProperty("proof.keys.unleased", Long.toString(keys)));
             proof.permanentKeys().ifPresent(keys -> note.setProperty("proof.keys.permanent", Long.toString(keys)));
         });
         known.copy().ifPresent(place -> note.setProperty("copy", place));
@@ -136,6 +137,7 @@ final class SnapshotMetadata {
                                 Instant.parse(note.getProperty("proof.time", "")),
                                 note.getProperty("proof.detail", ""),
                                 count(note, "proof.keys"),
+                                count(note, "proof.keys.unleased"),
                                 count(note, "proof.keys.permanent"))),
                 text(note, "copy"),
                 text(note, "held"));

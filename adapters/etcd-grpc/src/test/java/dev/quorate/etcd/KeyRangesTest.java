@@ -100,7 +100,7 @@ final class KeyRangesTest {
         var _ = etcd.call(new EtcdCall.Save("keys.db"), endpoint, Await.DEADLINE);
 
         try (var file = new FileBytes(Path.of(etcd.snapshots().getFirst().path()))) {
-            assertThat(KeyUsage.count(file, 4)).contains(new KeyCount(4, 26, OptionalLong.of(3)));
+            assertThat(KeyUsage.count(file, 4)).contains(new KeyCount(4, 26, OptionalLong.of(6), OptionalLong.of(3)));
         }
     }
 

@@ -50,16 +50,18 @@ record Proving(Backups backups, Clock clock) {
     /// Retention needs the number of keys, to notice that somebody has deleted them.
     private Proof read(Snapshot snapshot, String why, Brake brake) throws IOException {
         var keys = backups.drill().keys(snapshot, brake);
-        return new Proof(
-                Proof.Kind.READ,
-                clock.now(),
-                why,
-                keys.stream().mapToLong(KeyCount::keys).findFirst(),
-                permanent(keys));
+        return proof(
+                Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
     }
 
-    private static OptionalLong permanent(Optional<KeyCount> count) {
-        return count.map(KeyCount::permanent).orElse(OptionalLong.empty());
+    private Proof proof(Proof.Kind kind, String detail, OptionalLong keys, Optional<KeyCount> inFile) {
+        return new Proof(
+                kind,
+                clock.now(),
+                detail,
+                keys,
+                inFile.map(KeyCount::unleased).orElse(OptionalLong.empty()),
+                inFile.map(KeyCount::permanent).orElse(OptionalLong.empty()));
     }
 
     private Verdict judged(Snapshot snapshot, RestoreDrill.Served served, Brake brake) throws IOException {
@@ -78,12 +80,11 @@ record Proving(Backups backups, Clock clock) {
                 ? "same hash as the member"
                 : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
         return new Verdict(
-                new Proof(
+                proof(
                         Proof.Kind.RESTORED,
-                        clock.now(),
                         "etcd " + served.version() + ", " + keys(served) + hash,
                         served.keys(),
-                        permanent(backups.drill().keys(snapshot, brake))),
+                        backups.drill().keys(snapshot, brake)),
                 Optional.empty());
     }
 

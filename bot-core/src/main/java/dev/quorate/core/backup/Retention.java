@@ -61,7 +61,7 @@ final class Retention {
                 .flatMap(had -> later.stream()
                         .flatMap(one -> one.keyCount().stream())
                         .findFirst()
-                        .filter(had::isLostAt)
+                        .filter(had::isDeletedAt)
                         .map(has -> "the number of keys fell from " + had.keys() + " to " + has.keys()));
     }
 

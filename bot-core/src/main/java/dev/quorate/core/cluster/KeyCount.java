@@ -4,8 +4,9 @@ import java.util.OptionalLong;
 
 /// How many keys a cluster had at a revision.
 ///
-/// - `permanent`: those that go neither with a lease nor with a Kubernetes namespace. Only a snapshot tells
-public record KeyCount(long revision, long keys, OptionalLong permanent) {
+/// - `unleased`: those without a lease. Only a snapshot tells
+/// - `permanent`: those of them that do not go with a Kubernetes namespace either
+public record KeyCount(long revision, long keys, OptionalLong unleased, OptionalLong permanent) {
     /// Fewer keys than this come and go in a normal day.
     private static final long FEW_KEYS = 20;
 
@@ -13,15 +14,20 @@ public record KeyCount(long revision, long keys, OptionalLong permanent) {
     private static final long IN_BULK = 10;
 
     public KeyCount(long revision, long keys) {
-        this(revision, keys, OptionalLong.empty());
+        this(revision, keys, OptionalLong.empty(), OptionalLong.empty());
     }
 
     /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way. Where the permanent keys
     /// were counted, most of those must be gone too.
     public boolean isLostAt(KeyCount later) {
+        return isDeletedAt(later) && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
+    }
+
+    /// Like `isLostAt`, and also true if the keys went with their namespace, which may have been a mistake.
+    public boolean isDeletedAt(KeyCount later) {
         return isHalvedAt(later)
                 && (fellInBulkTo(later) || later.keys <= keys / 10)
-                && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
+                && 2 * later.unleased.orElse(later.keys) < unleased.orElse(keys);
     }
 
     /// Whether there were more than a few keys, and most of them are gone by then.

@@ -7,10 +7,17 @@ import java.util.OptionalLong;
 ///
 /// - `detail`: a clause for people: what was compared, why it was only read, or what is wrong
 /// - `keys`: how many keys the restored etcd served, or the file holds
+/// - `unleasedKeys`: those without a lease
 /// - `permanentKeys`: those that go neither with a lease nor with a Kubernetes namespace
-public record Proof(Kind kind, Instant at, String detail, OptionalLong keys, OptionalLong permanentKeys) {
+public record Proof(
+        Kind kind,
+        Instant at,
+        String detail,
+        OptionalLong keys,
+        OptionalLong unleasedKeys,
+        OptionalLong permanentKeys) {
     public Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
-        this(kind, at, detail, keys, OptionalLong.empty());
+        this(kind, at, detail, keys, OptionalLong.empty(), OptionalLong.empty());
     }
 
     public Proof(Kind kind, Instant at, String detail) {

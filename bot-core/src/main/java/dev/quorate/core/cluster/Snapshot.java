@@ -63,7 +63,8 @@ public record Snapshot(
     /// Empty until a drill has counted the keys.
     public Optional<KeyCount> keyCount() {
         return proof().filter(proof -> proof.keys().isPresent())
-                .map(proof -> new KeyCount(revision, proof.keys().orElseThrow(), proof.permanentKeys()));
+                .map(proof -> new KeyCount(
+                        revision, proof.keys().orElseThrow(), proof.unleasedKeys(), proof.permanentKeys()));
     }
 
     public boolean is(Proof.Kind kind) {

@@ -35,7 +35,7 @@ public final class KeyUsage {
 
     private record Sums(Prefixes prefixes, PermanentKeys permanent) {}
 
-    private record Result(Usage usage, long permanentKeys) {}
+    private record Result(Usage usage, PermanentKeys permanent) {}
 
     private KeyUsage(long compacted, int shares, int share, Sums sums, int mostSlots) {
         this.compacted = compacted;
@@ -61,7 +61,8 @@ public final class KeyUsage {
                 ? Optional.of(new KeyCount(
                         revision,
                         read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum(),
-                        OptionalLong.of(result.permanentKeys())))
+                        OptionalLong.of(result.permanent().unleased()),
+                        OptionalLong.of(result.permanent().count())))
                 : Optional.empty();
     }
 
@@ -84,12 +85,12 @@ public final class KeyUsage {
                                     bolt.pages() * bolt.pageSize(),
                                     free,
                                     sums.get().prefixes().all()),
-                            sums.get().permanent().count());
+                            sums.get().permanent());
                 }
             }
-            return new Result(new Usage.Unread("it has too many keys"), 0);
+            return new Result(new Usage.Unread("it has too many keys"), new PermanentKeys());
         } catch (Damage e) {
-            return new Result(new Usage.Unread("its database is damaged: " + e.getMessage()), 0);
+            return new Result(new Usage.Unread("its database is damaged: " + e.getMessage()), new PermanentKeys());
         }
     }
 

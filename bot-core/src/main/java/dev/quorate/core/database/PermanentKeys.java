@@ -28,6 +28,10 @@ final class PermanentKeys {
         }
     }
 
+    long unleased() {
+        return unleased;
+    }
+
     long count() {
         return isKubernetes ? unleased - namespaced : unleased;
     }

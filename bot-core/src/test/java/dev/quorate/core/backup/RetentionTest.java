@@ -37,6 +37,20 @@ final class RetentionTest {
         return known -> known.with(new Proof(Proof.Kind.RESTORED, START, "", OptionalLong.of(keys)));
     }
 
+    private static UnaryOperator<Provenance> counted(long keys, long unleased) {
+        return known -> known.with(new Proof(
+                Proof.Kind.READ, START, "", OptionalLong.of(keys), OptionalLong.of(unleased), OptionalLong.of(300)));
+    }
+
+    @Test
+    void the_snapshot_with_a_deleted_namespace_is_held_and_one_with_expired_keys_is_not() {
+        add(10, counted(90_000, 5000));
+        var withNamespace = add(20, counted(5000, 5000));
+        add(30, counted(400, 400));
+
+        assertThat(new Retention(folder).toHold()).extracting(Snapshot::path).containsExactly(withNamespace.path());
+    }
+
     private static UnaryOperator<Provenance> found(Proof.Kind kind) {
         return known -> known.with(new Proof(kind, START, ""));
     }

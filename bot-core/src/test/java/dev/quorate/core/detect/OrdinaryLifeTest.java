@@ -202,6 +202,7 @@ final class OrdinaryLifeTest {
                                                         Scene.AT,
                                                         "",
                                                         OptionalLong.of(5000),
+                                                        OptionalLong.of(30),
                                                         OptionalLong.of(30))))),
                         DeletedKeys.class));
     }

@@ -103,7 +103,12 @@ class DeletedKeysTest {
         var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
                 .with(Provenance.by(Provenance.Maker.SCHEDULE)
                         .with(new Proof(
-                                Proof.Kind.READ, Scene.AT, "read", OptionalLong.of(5000), OptionalLong.of(400))));
+                                Proof.Kind.READ,
+                                Scene.AT,
+                                "read",
+                                OptionalLong.of(5000),
+                                OptionalLong.of(5000),
+                                OptionalLong.of(400))));
         var history = new KeyHistory(new KeyCount(9000, 12), 8000, Optional.empty());
         var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
         var seen = Scene.of(3)
