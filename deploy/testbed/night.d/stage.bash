@@ -23,8 +23,8 @@ fetch() { curl -sf -m "$wait_seconds" --noproxy '*' "$@"; }
 set_stage() {
   work=$(mktemp -d /tmp/quorate-night.XXXXXX)
   trap end_night EXIT
-  tell "three hosts with etcd, the bot, Prometheus and Alertmanager"
-  deploy_lab up 3 >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
+  tell "three hosts with etcd and a password, the bot, Prometheus and Alertmanager"
+  deploy_lab up 3 --auth >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
   deploy_lab put story 'written before' >/dev/null
   start_watching_bot
   start_alertmanager
