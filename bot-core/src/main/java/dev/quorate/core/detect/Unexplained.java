@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 
 /// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
 /// destroy data and cure nothing.
-
 record Unexplained(ClusterState seen, List<Finding> found) {
     static final Code DOWN = new Code(
             "down-cause-unknown",

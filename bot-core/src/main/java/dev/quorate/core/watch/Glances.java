@@ -164,7 +164,14 @@ final class Glances {
 
     private Sight sight(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
         var planned = around.planned().apply(seen.name());
-        return new Sight(seen, findings, signs, defragmenting, planned, revisions.noteLosses(seen, planned));
+        return new Sight(
+                seen,
+                findings,
+                signs,
+                defragmenting,
+                planned,
+                revisions.noteLosses(seen, planned),
+                history.massDeletion());
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.

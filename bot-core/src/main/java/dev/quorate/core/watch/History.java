@@ -228,6 +228,10 @@ final class History {
         return 4 * uncounted.orElse(0) > had.keys();
     }
 
+    synchronized Optional<KeyFall> massDeletion() {
+        return deletion.map(Past.Deletion::fall).filter(KeyFall::isInBulk);
+    }
+
     synchronized void noteDeletion(Instant at, KeyFall fall) {
         deletion = deletion.filter(known -> known.fall().isInBulk() && !fall.isInBulk())
                 .or(() -> counted.map(now -> new Past.Deletion(at, now.cluster(), fall)));

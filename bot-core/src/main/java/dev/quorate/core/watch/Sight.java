@@ -3,14 +3,16 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -19,13 +21,15 @@ import java.util.stream.Stream;
 /// - `signs`: equal for two sights between which nothing has changed but counters
 /// - `defragmenting`: the hosts whose silence is put down to a defragmentation
 /// - `losses`: the marks of what the revision shows to be lost, unless a plan has given it up
+/// - `deletion`: the last mass deletion that the watch has seen itself
 record Sight(
         ClusterState seen,
         List<Finding> findings,
         String signs,
         Set<String> defragmenting,
         PlannedEffects planned,
-        Set<String> losses) {
+        Set<String> losses,
+        Optional<KeyFall> deletion) {
 
     /// The same moment, as a look at the hosts shows it.
     Sight closer(ClusterState examined, List<Finding> causes) {
@@ -35,7 +39,7 @@ record Sight(
                         .anyMatch(cause -> Findings.isLostData(cause) && cause.subject() instanceof Subject.Host)) {
             lost.add(Marks.DATA_AHEAD);
         }
-        return new Sight(examined, causes, signs, defragmenting, planned, lost);
+        return new Sight(examined, causes, signs, defragmenting, planned, lost, deletion);
     }
 
     /// Whether some member has read through a quorum.
@@ -61,7 +65,7 @@ record Sight(
     }
 
     /// The addresses of the members that do not serve. Without a quorum, those of the endpoints that do not answer.
-    static SortedSet<String> down(ClusterState seen) {
+    static NavigableSet<String> down(ClusterState seen) {
         var down = new TreeSet<String>();
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             clear.members().stream()

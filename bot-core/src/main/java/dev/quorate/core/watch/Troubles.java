@@ -93,6 +93,9 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                 marks.put(topic.name(), LASTING);
             } else if (topic.equals(Topic.DELETED_KEYS)) {
                 marks.put(Marks.LOST_DATA + topic.name(), Duration.ZERO);
+                sight.deletion()
+                        .ifPresent(
+                                fall -> marks.put(Marks.LOST_DATA + fall.after().revision(), Duration.ZERO));
             } else if (!finding.matters()) {
                 var days = CertificateEnd.daysLeft(finding.subject(), sight.seen());
                 REMINDERS.stream()

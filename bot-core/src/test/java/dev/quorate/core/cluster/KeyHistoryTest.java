@@ -72,7 +72,7 @@ class KeyHistoryTest {
             etcd_debugging_mvcc_keys_total 10
             etcd_mvcc_delete_total 900000
             etcd_debugging_mvcc_current_revision 2000000
-            etcd_debugging_mvcc_compact_revision\s\
+            etcd_debugging_mvcc_compact_revision \
             """;
 
         assertThat(Metrics.parse(Scene.AT, text + 0).map(KeyHistory::isTooLargeToSearch))

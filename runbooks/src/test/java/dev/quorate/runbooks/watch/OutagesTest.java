@@ -145,6 +145,19 @@ final class OutagesTest {
     }
 
     @Test
+    void a_second_mass_deletion_is_not_hidden_by_the_message_on_the_first() throws InterruptedException {
+        write(200);
+        bot.seconds(60);
+        bot.cluster().databases().deleteKeys(50);
+        bot.seconds(300);
+        assertThat(bot.calls()).hasSize(1);
+
+        bot.cluster().databases().deleteKeys(0);
+        bot.seconds(30);
+        assertThat(bot.calls()).hasSize(2);
+    }
+
+    @Test
     void a_running_plan_does_not_excuse_the_quorum_that_a_second_fault_takes() throws InterruptedException {
         bot.site().hosts().before("Start", () -> {
             kill(3);
