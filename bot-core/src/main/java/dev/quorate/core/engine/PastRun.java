@@ -78,13 +78,13 @@ record PastRun(
                 entries.getLast().at());
     }
 
-    /// A host that is gone has no focus, but a plan that has removed its member has dealt with it.
+    /// A host that is gone has no focus, but a plan that has removed its voter has dealt with it.
     private static List<Address> hosts(Progress run) {
         var plan = run.request().plan();
         var removed = plan.actions(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
-                .flatMap(removal ->
-                        plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
+                .flatMap(removal -> plan.start().seats().stream()
+                        .filter(seat -> seat.voter() && seat.id().equals(removal.member())))
                 .map(seat -> seat.peerUrl().address());
         return Stream.concat(plan.focus().stream().map(HostFocus::address), removed)
                 .distinct()

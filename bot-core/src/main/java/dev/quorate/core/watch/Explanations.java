@@ -91,14 +91,12 @@ final class Explanations {
         var all = advice.findings();
         if (question.topic().equals(Topic.MEMBERS)) {
             examined = Optional.of(new Examined(sight.signs(), advice));
-            // Clients may have written the revision up again meanwhile.
-            var losses = all.stream().anyMatch(Findings::isLostData)
-                    ? List.<Finding>of()
-                    : about(Topic.MEMBERS, sight.findings());
+            var losses =
+                    all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(sight, seen);
             var shown = losses.isEmpty()
                     ? advice
                     : advisor.on(Stream.concat(losses.stream(), all.stream()).toList());
-            return new Troubles(sight.closer(seen, all), every, false)
+            return new Troubles(sight.closer(seen, shown.findings()), every, false)
                     .members()
                     .filter(closer -> bearsOut(closer, question.news()))
                     .map(closer -> {
@@ -113,6 +111,19 @@ final class Explanations {
                 question.trouble(),
                 Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
                         .about(found.findings())));
+    }
+
+    /// Clients may have written the revision up again since the glance. And a diagnosis puts all that it finds on the
+    /// hosts
+    /// of an open plan down to that plan.
+    private static List<Finding> findHiddenLosses(Sight sight, ClusterState seen) {
+        var onOwnHosts = (sight.planned().down().isEmpty() || sight.planned().lostWrites())
+                ? List.<Finding>of()
+                : about(Topic.MEMBERS, Findings.in(seen.with(seen.exam().beside(List.of()))));
+        return Stream.concat(
+                        about(Topic.MEMBERS, sight.findings()).stream(),
+                        onOwnHosts.stream().map(loss -> loss.withCures(List.of())))
+                .toList();
     }
 
     /// While members are restarted or defragmented in turn, the next one may be away by now. That has not lasted yet.

@@ -125,31 +125,28 @@ final class Incidents {
                             messages.begin(topic, trouble, suspicion.since(news).orElse(look.at()), found));
         } else if (told.filter(old -> !old.isOpen()).isPresent() && !news.containsAll(lasting)) {
             var back = told.orElseThrow().back(suspicion.since(lasting).orElse(look.at()));
-            explain(question, course, look, found -> update(back, trouble, found, look));
-        } else if ((!news.isEmpty() || told.filter(Incident::isOpen).isPresent())
+            explain(question, course, look, found -> update(Optional.of(back), question, found, look));
+        } else if ((!news.isEmpty()
+                        || trouble.needsHosts()
+                        || told.filter(Incident::isOpen).isPresent())
                 && hasChanged(trouble, course, look)) {
             // Muted trouble is explained too, for the page.
-            explain(
-                    question,
-                    course,
-                    look,
-                    found -> told.filter(Incident::isOpen).ifPresent(open -> update(open, trouble, found, look)));
+            explain(question, course, look, found -> update(told.filter(Incident::isOpen), question, found, look));
         }
     }
 
     /// Edits the message, unless the hosts show a loss of data that is news.
-    private void update(Incident open, Trouble trouble, Explanation found, Look look) {
-        if (!found.marks().contains(Marks.DATA_AHEAD)
-                || open.knows(Marks.DATA_AHEAD)
-                || look.muted().test(open.topic())) {
-            messages.change(open, trouble, found.report());
-        } else if (open.marks().stream().anyMatch(Marks::isLostData)) {
-            var known = open.withMark(Marks.DATA_AHEAD);
-            messages.keep(known);
-            messages.change(known, trouble, found.report());
-        } else {
-            messages.begin(open.topic(), trouble, look.at(), found);
+    private void update(Optional<Incident> open, Question question, Explanation found, Look look) {
+        var showsLoss =
+                found.marks().contains(Marks.DATA_AHEAD) && !look.muted().test(question.topic());
+        if (showsLoss && open.stream().flatMap(told -> told.marks().stream()).noneMatch(Marks::isLostData)) {
+            messages.begin(question.topic(), question.trouble(), look.at(), found);
+            return;
         }
+        open.map(told -> showsLoss ? told.withMark(Marks.DATA_AHEAD) : told).ifPresent(told -> {
+            messages.keep(told);
+            messages.change(told, question.trouble(), found.report());
+        });
     }
 
     /// Explaining logs in on hosts, so a cluster that flickers is not explained at every look.

@@ -12,13 +12,15 @@ import java.util.function.Predicate;
 /// - `mayLast`: further marks that this look does not prove to be over, because they are hidden or excused
 /// - `signs`: when they change, the message is written anew
 /// - `calls`: whether people are called, or only shown the message
-record Trouble(Map<String, Duration> marks, Predicate<String> mayLast, String signs, boolean calls) {
+/// - `needsHosts`: whether the hosts are looked at even without a message, since only they can show a loss of data
+record Trouble(
+        Map<String, Duration> marks, Predicate<String> mayLast, String signs, boolean calls, boolean needsHosts) {
     Trouble {
         marks = Map.copyOf(marks);
     }
 
     Trouble(Map<String, Duration> marks, String signs, boolean calls) {
-        this(marks, _ -> false, signs, calls);
+        this(marks, _ -> false, signs, calls, false);
     }
 
     boolean isOver(String mark) {
@@ -26,13 +28,13 @@ record Trouble(Map<String, Duration> marks, Predicate<String> mayLast, String si
     }
 
     Trouble excused() {
-        return new Trouble(Map.of(), mark -> !isOver(mark), signs, calls);
+        return new Trouble(Map.of(), mark -> !isOver(mark), signs, calls, false);
     }
 
     /// `atOnce` is for an alert that nobody has heard of: it has waited already.
     Trouble withAlerts(String names, boolean atOnce) {
         var waits = new HashMap<>(marks);
         waits.replaceAll((_, wait) -> atOnce ? Duration.ZERO : wait);
-        return new Trouble(waits, mayLast, signs + " " + names, calls);
+        return new Trouble(waits, mayLast, signs + " " + names, calls, needsHosts);
     }
 }

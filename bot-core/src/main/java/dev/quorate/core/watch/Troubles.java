@@ -116,7 +116,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
                         || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
-        return new Trouble(marks, _ -> !showsAllOf(topic), signs, isUrgent);
+        return new Trouble(marks, _ -> !showsAllOf(topic), signs, isUrgent, false);
     }
 
     /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
@@ -132,7 +132,10 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
             findOutage().ifPresent(outage -> marks.put(outage, outagePatience(outage)));
             findFailed().forEach(host -> marks.put(host, patience(host)));
         }
-        return Optional.of(new Trouble(marks, this::mayLast, signs(), true));
+        var isLeftDown = isClear()
+                && !sight.planned().isExecuting()
+                && !sight.planned().down().isEmpty();
+        return Optional.of(new Trouble(marks, this::mayLast, signs(), true, isLeftDown));
     }
 
     private Optional<String> findOutage() {

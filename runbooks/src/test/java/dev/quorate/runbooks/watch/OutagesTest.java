@@ -211,6 +211,21 @@ final class OutagesTest {
     }
 
     @Test
+    void a_stopped_plan_excuses_its_member_but_not_the_data_that_only_this_member_has() throws InterruptedException {
+        machines.copyDisks();
+        write(5);
+        bot.site().hosts().before("StopMember", () -> bot.reply("alice", "stop"));
+        bot.runsUntil("restart member 10.0.1.3", RunState.STOPPED);
+        bot.seconds(60);
+        assertThat(bot.told()).isEmpty();
+
+        rollBack(1, 2);
+        write(20);
+        bot.seconds(600);
+        assertThat(bot.calls()).singleElement().asString().contains("10.0.1.3 has data that the cluster lacks");
+    }
+
+    @Test
     void a_restore_that_is_stopped_no_longer_excuses_its_outage() throws InterruptedException {
         bot.runs("save snapshot");
         bot.site().hosts().before("SetAside", () -> bot.reply("alice", "stop"));
