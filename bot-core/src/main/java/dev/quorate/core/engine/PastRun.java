@@ -1,11 +1,13 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Step;
@@ -78,24 +80,34 @@ record PastRun(
                 entries.getLast().at());
     }
 
-    /// A host that is gone has no focus, but a plan that has removed its voter has dealt with it.
+    /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
+    /// removes
+    /// a learner cleans up after an unfinished one, and leaves open what becomes of the host.
     private static List<Address> hosts(Progress run) {
         var plan = run.request().plan();
         var removed = plan.actions(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
-                .flatMap(removal -> plan.start().seats().stream()
-                        .filter(seat -> seat.voter() && seat.id().equals(removal.member())))
-                .map(seat -> seat.peerUrl().address());
-        return Stream.concat(plan.focus().stream().map(HostFocus::address), removed)
-                .distinct()
+                .flatMap(removal ->
+                        plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
                 .toList();
+        var onlyCleansUp = !removed.isEmpty()
+                && removed.stream().noneMatch(Arithmetic.Seat::voter)
+                && plan.steps().stream()
+                        .allMatch(step -> step.effects().starts().isEmpty());
+        return onlyCleansUp
+                ? List.of()
+                : Stream.concat(
+                                plan.focus().stream().map(HostFocus::address),
+                                removed.stream().map(seat -> seat.peerUrl().address()))
+                        .distinct()
+                        .toList();
     }
 
     /// Only the restore of a cluster that serves begins with a snapshot.
     private static boolean gaveBackServingCluster(Progress run) {
         var plan = run.request().plan();
         return plan.makesItAnew()
-                && plan.step(1).action() instanceof Action.SaveSnapshot
+                && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
                 && run.state() == RunState.FAILED
                 && run.mark().isBack()
                 && run.left().isEmpty()
