@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +20,12 @@ import org.slf4j.LoggerFactory;
 final class UnstoredSender<M> implements IncidentMessages.Locations {
     private static final Logger LOG = LoggerFactory.getLogger(UnstoredSender.class);
 
+    /// During one call to the chat. That is several messages for each of the most clusters that a bot may watch.
+    private static final int MOST_WAITING = 10_000;
+
     private record Arrived(Place place, Notice.Incident incident) {}
 
-    private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
+    private final Queue<Arrived> arrived = new LinkedBlockingQueue<>(MOST_WAITING);
     private final Map<String, String> posted = new HashMap<>();
     private final Sender<M> sender;
     private final Threads stored;
@@ -36,7 +39,9 @@ final class UnstoredSender<M> implements IncidentMessages.Locations {
     }
 
     void add(Place place, Notice.Incident incident) {
-        arrived.add(new Arrived(place, incident));
+        if (!arrived.offer(new Arrived(place, incident))) {
+            LOG.error("too many messages wait for {}; not told: {}", place.room(), incident.text());
+        }
     }
 
     /// Does one thing, if allowed. Returns the time of the next turn.

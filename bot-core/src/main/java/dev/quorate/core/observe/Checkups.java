@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Detail;
@@ -43,8 +44,14 @@ public final class Checkups {
 
     /// HASHES among the details is only a wish.
     public ClusterState at(ClusterReader cluster, Set<Detail> details) throws InterruptedException {
+        return at(cluster, details, List.of());
+    }
+
+    public ClusterState at(ClusterReader cluster, Set<Detail> details, List<HostFocus> focus)
+            throws InterruptedException {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
-        var look = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
+        var look = furthest.apply(new DetailedLook(cluster, clock)
+                .with(cheap, new Observer(cluster, clock, Patience.Purpose.ANSWER).look(focus)));
         var seen = look.with(look.exam().slowedBy(clock.lostLately()));
         if (details.contains(Detail.USAGE)) {
             return new DatabaseLook(cluster).withUsage(seen);

@@ -42,7 +42,16 @@ final class CloserLooks {
         }
     }
 
-    private record Begun(Situation situation, CompletableFuture<Optional<ClusterState>> result) {}
+    /// A look that runs from now on.
+    private final class Begun {
+        private final Situation situation;
+        private final CompletableFuture<Optional<ClusterState>> result;
+
+        Begun(Sight sight, Situation situation) {
+            this.situation = situation;
+            result = CompletableFuture.supplyAsync(() -> inTurn(sight, situation), threads);
+        }
+    }
 
     private final ClusterReader cluster;
     private final Surroundings around;
@@ -63,7 +72,7 @@ final class CloserLooks {
     /// A result is good for one round.
     void beginRound() {
         begun = begun.filter(_ -> !hasHadItsRound);
-        hasHadItsRound = begun.filter(look -> look.result().isDone()).isPresent();
+        hasHadItsRound = begun.filter(look -> look.result.isDone()).isPresent();
     }
 
     boolean isUnderWay() {
@@ -75,19 +84,17 @@ final class CloserLooks {
     /// turn.
     Optional<ClusterState> await(Sight sight, Duration first, Duration further) throws InterruptedException {
         var situation = Situation.of(sight);
-        var isNew = begun.filter(look -> look.situation().equals(situation)).isEmpty();
+        var isNew = begun.filter(look -> look.situation.equals(situation)).isEmpty();
         if (isNew) {
-            if (begun.filter(
-                            look -> !look.result().isDone() && (look.situation().isUrgent() || !situation.isUrgent()))
+            if (begun.filter(look -> !look.result.isDone() && (look.situation.isUrgent() || !situation.isUrgent()))
                     .isPresent()) {
                 return Optional.empty();
             }
             hasHadItsRound = false;
-            begun = Optional.of(
-                    new Begun(situation, CompletableFuture.supplyAsync(() -> inTurn(sight, situation), threads)));
+            begun = Optional.of(new Begun(sight, situation));
         }
         try {
-            var seen = begun.orElseThrow().result().get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
+            var seen = begun.orElseThrow().result.get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
             hasHadItsRound = true;
             return seen;
         } catch (TimeoutException _) {
@@ -112,7 +119,10 @@ final class CloserLooks {
 
     private ClusterState closerLook(Sight sight) throws InterruptedException {
         var look = new Checkups(around.remembering(), around.clock())
-                .at(cluster, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+                .at(
+                        cluster,
+                        Set.of(Detail.ALL_STORED_DATA, Detail.VITALS),
+                        sight.serves() ? sight.planned().focus() : List.of());
         var vitals = new HashMap<>(look.exam().endpoints());
         vitals.replaceAll((endpoint, read) -> sight.seen()
                 .exam()

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -56,11 +55,11 @@ final class Glances {
     private final Revisions revisions = new Revisions();
     private Optional<Sight> last = Optional.empty();
     private Duration sampleDue;
-    private volatile CompletableFuture<Boolean> hurried = new CompletableFuture<>();
+    private volatile Pacing.Ticket ticket = new Pacing.Ticket();
 
     /// Lets a look that waits for its turn go first. Any thread may call it.
     void hurry() {
-        hurried.complete(true);
+        ticket.hurry();
     }
 
     private Optional<Duration> shaken = Optional.empty();
@@ -98,8 +97,8 @@ final class Glances {
         var kind = last.map(before ->
                         before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
                 .orElse(Pacing.Look.FIRST);
-        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, hurried, () -> {
-            hurried = new CompletableFuture<>();
+        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, ticket, () -> {
+            ticket = new Pacing.Ticket();
             return observer.lookAtEndpoints();
         });
         var runs = around.runs().apply(glance.name());

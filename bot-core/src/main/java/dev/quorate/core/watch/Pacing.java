@@ -43,6 +43,15 @@ final class Pacing {
         T result() throws InterruptedException;
     }
 
+    /// The place of one look in its queue.
+    static final class Ticket {
+        private final CompletableFuture<Boolean> granted = new CompletableFuture<>();
+
+        void hurry() {
+            granted.complete(false);
+        }
+    }
+
     /// Each kind of look waits only for its own kind.
     enum Look {
         FIRST,
@@ -93,11 +102,11 @@ final class Pacing {
     }
 
     <T> T looking(Look kind, Work<T> look) throws InterruptedException {
-        return looking(kind, new CompletableFuture<>(), look);
+        return looking(kind, new Ticket(), look);
     }
 
-    /// Waits for the look's turn. If `hurried` completes meanwhile, a routine look goes on as a SUSPECT one.
-    <T> T looking(Look kind, CompletableFuture<?> hurried, Work<T> look) throws InterruptedException {
+    /// Waits for the look's turn. If its ticket is hurried meanwhile, a routine look goes on as a SUSPECT one.
+    <T> T looking(Look kind, Ticket ticket, Work<T> look) throws InterruptedException {
         var turns = switch (kind) {
             case FIRST -> first;
             case CONNECTED -> connected;
@@ -107,7 +116,7 @@ final class Pacing {
         };
         if (kind.isUrgent()) {
             turns.acquire();
-        } else if (!awaitRoutineTurn(turns, kind, hurried)) {
+        } else if (!awaitRoutineTurn(turns, kind, ticket)) {
             return looking(Look.SUSPECT, look);
         }
         return inTurn(turns, kind, look);
@@ -175,16 +184,14 @@ final class Pacing {
         }
     }
 
-    /// Returns false, without a turn, if `hurried` completes first.
-    private boolean awaitRoutineTurn(Semaphore turns, Look kind, CompletableFuture<?> hurried)
-            throws InterruptedException {
+    /// Returns false, without a turn, if the ticket is hurried first.
+    private boolean awaitRoutineTurn(Semaphore turns, Look kind, Ticket ticket) throws InterruptedException {
         if (!mustGiveWay() && turns.tryAcquire(0, TimeUnit.SECONDS)) {
             return true;
         }
-        var granted = new CompletableFuture<Boolean>();
-        var _ = hurried.thenRun(() -> granted.complete(false));
+        var granted = ticket.granted;
         // A semaphore's waiter cannot wait for anything else, so another thread stands in line.
-        var waiter = Thread.startVirtualThread(() -> standInLine(turns, kind, granted));
+        var waiter = Thread.startVirtualThread(() -> standInLine(turns, kind, ticket));
         try {
             return granted.get();
         } catch (ExecutionException e) {
@@ -199,13 +206,13 @@ final class Pacing {
         }
     }
 
-    private void standInLine(Semaphore turns, Look kind, CompletableFuture<Boolean> granted) {
+    private void standInLine(Semaphore turns, Look kind, Ticket ticket) {
         try {
             turns.acquire();
             try {
                 giveWay(kind);
             } finally {
-                if (!granted.complete(true)) {
+                if (!ticket.granted.complete(true)) {
                     turns.release();
                 }
             }

@@ -2,6 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Risk;
@@ -19,11 +20,14 @@ import java.util.Set;
 /// - `down`: the hosts whose members it holds down, or is working on
 /// - `outage`: whether it is at work in the part that does without a quorum
 /// - `lostWrites`: whether it has started one member alone, which gives up what only the others had
-public record PlannedEffects(boolean isExecuting, Set<String> down, boolean outage, boolean lostWrites) {
-    public static final PlannedEffects NONE = new PlannedEffects(false, Set.of(), false, false);
+/// - `focus`: where its hosts keep their data, which a masked unit no longer tells
+public record PlannedEffects(
+        boolean isExecuting, Set<String> down, boolean outage, boolean lostWrites, List<HostFocus> focus) {
+    public static final PlannedEffects NONE = new PlannedEffects(false, Set.of(), false, false, List.of());
 
     public PlannedEffects {
         down = Set.copyOf(down);
+        focus = List.copyOf(focus);
     }
 
     public static PlannedEffects of(Progress run, boolean isExecuting) {
@@ -34,7 +38,8 @@ public record PlannedEffects(boolean isExecuting, Set<String> down, boolean outa
                 isExecuting,
                 findDown(run, begun, isExecuting),
                 isExecuting && run.touched() && explainsOutage(run),
-                begun.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone));
+                begun.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone),
+                run.request().plan().focus());
     }
 
     /// The member that was started or blocked last may still be catching up while the next steps verify it.

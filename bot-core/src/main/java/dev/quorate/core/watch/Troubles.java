@@ -2,6 +2,8 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
@@ -173,7 +175,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                         && !sight.planned().lostWrites());
     }
 
-    /// A new term may mean other data, which is then compared with that of the members that are down.
+    /// A new term or process may mean other data, which is then compared with that of the members that are down.
     private String signs() {
         var seen = sight.seen();
         var plan = seen.exam()
@@ -185,7 +187,11 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                         ? silent.kind().name()
                         : "")
                 .toList();
-        return plan + Sight.down(seen) + silences + sight.losses().size() + "/"
+        var started = seen.answered().stream()
+                .map(view ->
+                        seen.exam().of(view.endpoint()).flatMap(Vitals::latest).flatMap(Metrics::started))
+                .toList();
+        return plan + Sight.down(seen) + silences + started + sight.losses().size() + "/"
                 + (seen.health() instanceof ClusterHealth.Clear clear ? clear.term() : 0);
     }
 

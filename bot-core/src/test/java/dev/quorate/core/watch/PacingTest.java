@@ -140,7 +140,8 @@ final class PacingTest {
         hang(Pacing.Look.FIRST, 500);
         assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
-        var hurried = new CompletableFuture<Boolean>().completeOnTimeout(true, 100, TimeUnit.MILLISECONDS);
+        var hurried = new Pacing.Ticket();
+        CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(hurried::hurry);
         var look = threads.submit(() -> pacing.looking(Pacing.Look.FIRST, hurried, () -> "seen"));
 
         assertThat(look.get(Await.DEADLINE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("seen");
