@@ -11,10 +11,28 @@ import java.util.Optional;
 ///
 /// - `alarms`: those stored in it. A cluster that is restored from it starts with them raised
 public record Snapshot(
-        Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms, Provenance provenance) {
+        Instant at,
+        String path,
+        long bytes,
+        String sha256,
+        long revision,
+        List<Alarm> alarms,
+        Provenance provenance,
+        SnapshotLogin login) {
 
     public Snapshot {
         alarms = List.copyOf(alarms);
+    }
+
+    public Snapshot(
+            Instant at,
+            String path,
+            long bytes,
+            String sha256,
+            long revision,
+            List<Alarm> alarms,
+            Provenance provenance) {
+        this(at, path, bytes, sha256, revision, alarms, provenance, new SnapshotLogin.Unknown());
     }
 
     public Snapshot(Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms) {
@@ -31,11 +49,15 @@ public record Snapshot(
     }
 
     public Snapshot with(List<Alarm> stored) {
-        return new Snapshot(at, path, bytes, sha256, revision, stored, provenance);
+        return new Snapshot(at, path, bytes, sha256, revision, stored, provenance, login);
     }
 
     public Snapshot with(Provenance known) {
-        return new Snapshot(at, path, bytes, sha256, revision, alarms, known);
+        return new Snapshot(at, path, bytes, sha256, revision, alarms, known, login);
+    }
+
+    public Snapshot with(SnapshotLogin judged) {
+        return new Snapshot(at, path, bytes, sha256, revision, alarms, provenance, judged);
     }
 
     public String fileName() {

@@ -1,0 +1,47 @@
+package dev.quorate.core.cluster;
+
+import java.util.Optional;
+
+/// Whether the bot could log in as root to a cluster restored from a snapshot, which brings back its users and
+/// passwords. It is never stored, because it depends on the credentials that the bot has now.
+public sealed interface SnapshotLogin {
+    /// The file is not at hand, or the check has no result.
+    record Unknown() implements SnapshotLogin {}
+
+    /// Authentication is disabled in the snapshot.
+    ///
+    /// - `neededNow`: the cluster is known to have it enabled, so a restore would disable it
+    record NotNeeded(boolean neededNow) implements SnapshotLogin {}
+
+    record Works() implements SnapshotLogin {}
+
+    /// `user` is the bot's own: the configured one, or the common name of its certificate. It is empty without both.
+    record Fails(Cause cause, String user) implements SnapshotLogin {
+        public String clause() {
+            return switch (cause) {
+                case NO_CREDENTIALS -> "the snapshot has authentication enabled, and I have no user and password";
+                case NO_SUCH_USER -> "the snapshot has authentication enabled, and lacks my user " + user;
+                case OTHER_PASSWORD -> "the snapshot has another password for my user " + user;
+                case NOT_ROOT -> "my user " + user + " does not have the role root in the snapshot";
+            };
+        }
+    }
+
+    enum Cause {
+        NO_CREDENTIALS,
+        NO_SUCH_USER,
+        OTHER_PASSWORD,
+        NOT_ROOT
+    }
+
+    /// Empty if there is nothing to say.
+    default Optional<String> sentence() {
+        return switch (this) {
+            case Unknown _ -> Optional.empty();
+            case NotNeeded(var neededNow) ->
+                neededNow ? Optional.of("Authentication is disabled in this snapshot.") : Optional.empty();
+            case Works _ -> Optional.of("My login works after a restore.");
+            case Fails fails -> Optional.of("I could not log in after a restore: " + fails.clause() + ".");
+        };
+    }
+}
