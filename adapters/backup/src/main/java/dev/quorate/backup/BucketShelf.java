@@ -1,6 +1,7 @@
 package dev.quorate.backup;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import dev.quorate.core.port.Brake;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,26 +37,41 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     private record Keys(S3Calls s3, String prefix) implements Visit {
 
         @Override
-        public List<String> names() throws IOException {
-            var names = new ArrayList<String>();
+        public List<Entry> entries() throws IOException {
+            var entries = new ArrayList<Entry>();
             var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
             for (var pages = 0; pages < MOST_PAGES; pages++) {
                 var page = s3.xml(HttpMethod.GET, "", query, new byte[0]);
-                page.childrenWithName("Contents").stream()
-                        .map(object -> S3Calls.text(object, "Key"))
-                        .filter(key -> key.startsWith(prefix))
-                        .forEach(key -> names.add(key.substring(prefix.length())));
+                for (var object : page.childrenWithName("Contents")) {
+                    var key = S3Calls.text(object, "Key");
+                    if (key.startsWith(prefix)) {
+                        entries.add(new Entry(
+                                key.substring(prefix.length()),
+                                size(object),
+                                S3Calls.text(object, "ETag") + S3Calls.text(object, "LastModified")));
+                    }
+                }
                 if (!S3Calls.text(page, "IsTruncated").equals("true")) {
-                    return names;
+                    return entries;
                 }
                 query.put("continuation-token", S3Calls.text(page, "NextContinuationToken"));
             }
             throw new IOException("its list has more than " + MOST_PAGES + " pages");
         }
 
+        private static long size(XmlElement object) throws IOException {
+            try {
+                return Long.parseLong(S3Calls.text(object, "Size"));
+            } catch (NumberFormatException e) {
+                throw new IOException("its list has an object without a size", e);
+            }
+        }
+
         @Override
-        public InputStream read(String name) {
-            return new Ranges(s3, prefix + name);
+        public InputStream read(String name) throws IOException {
+            var ranges = new Ranges(s3, prefix + name);
+            var _ = ranges.part();
+            return ranges;
         }
 
         @Override

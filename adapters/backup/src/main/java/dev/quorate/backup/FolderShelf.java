@@ -6,11 +6,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
 public record FolderShelf(Path root, String cluster) implements Shelf {
@@ -39,12 +44,19 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
         }
         return new Visit() {
             @Override
-            public List<String> names() throws IOException {
+            public List<Entry> entries() throws IOException {
                 if (Files.notExists(folder())) {
                     return List.of();
                 }
-                try (var files = Files.list(folder())) {
-                    return files.map(file -> file.getFileName().toString()).toList();
+                try (var files = Files.newDirectoryStream(folder())) {
+                    var entries = new ArrayList<Entry>();
+                    for (var file : files) {
+                        brake.check();
+                        entry(file).ifPresent(entries::add);
+                    }
+                    return entries;
+                } catch (DirectoryIteratorException e) {
+                    throw new IOException("its list broke off", e);
                 }
             }
 
@@ -75,6 +87,18 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
                 Files.deleteIfExists(folder().resolve(name));
             }
         };
+    }
+
+    private static Optional<Entry> entry(Path file) throws IOException {
+        try {
+            var is = Files.readAttributes(file, BasicFileAttributes.class);
+            return Optional.of(new Entry(
+                    file.getFileName().toString(),
+                    is.size(),
+                    is.lastModifiedTime().toString()));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
     }
 
     private final class Writing implements Upload {

@@ -18,6 +18,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -102,6 +103,12 @@ final class S3Calls implements AutoCloseable {
                 .readTimeout(LONG.toMillis(), TimeUnit.MILLISECONDS));
         if (response.statusCode() == BEYOND_THE_END) {
             return new byte[0];
+        }
+        if (response.statusCode() == NOT_FOUND
+                && parsed(response)
+                        .filter(xml -> text(xml, "Code").equals("NoSuchBucket"))
+                        .isEmpty()) {
+            throw new NoSuchFileException(key);
         }
         if (!response.isOk()) {
             throw refusal(response);

@@ -20,9 +20,17 @@ public interface Shelf {
         return this;
     }
 
-    interface Visit extends Closeable {
-        List<String> names() throws IOException;
+    /// `version` changes when the file does.
+    record Entry(String name, long bytes, String version) {}
 
+    interface Visit extends Closeable {
+        List<Entry> entries() throws IOException;
+
+        default List<String> names() throws IOException {
+            return entries().stream().map(Entry::name).toList();
+        }
+
+        /// Throws NoSuchFileException if the file is not there.
         InputStream read(String name) throws IOException;
 
         Upload write(String name) throws IOException;

@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/// How often a cluster's snapshot is taken, and how many are kept.
-public record Schedule(Duration every, int keep) {
+/// How often a cluster's snapshot is taken, and which are kept.
+public record Schedule(Duration every, KeepPolicy keep) {
     private static final Duration SECOND = Duration.ofSeconds(1);
+
+    public Schedule(Duration every, int keep) {
+        this(every, KeepPolicy.last(keep));
+    }
 
     /// The pause after a failure.
     Duration retry() {

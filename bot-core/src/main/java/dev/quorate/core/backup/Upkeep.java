@@ -267,7 +267,7 @@ final class Upkeep {
     private void prune(Brake brake) throws IOException {
         // What was just fetched or found damaged changes which snapshot was the last before a loss.
         hold();
-        for (var expired : new Retention(snapshots()).expired(schedule.keep(), inUse.get())) {
+        for (var expired : new Retention(snapshots()).expired(schedule.keep().last(), inUse.get())) {
             brake.check();
             deleteCopy(expired, brake);
             backups.folder().delete(expired);

@@ -21,6 +21,16 @@ public interface RestoreDrill {
     /// `hashAt` is the revision at which the restored data is hashed; 0 for no hash.
     Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException;
 
+    /// The test needs more memory than the bot may use. That says nothing about the snapshot.
+    final class OutOfMemory extends IOException {
+        private static final long serialVersionUID = 1;
+
+        /// `why` is a clause.
+        public OutOfMemory(String why) {
+            super(why);
+        }
+    }
+
     sealed interface Result {}
 
     /// `keys` is empty under a CORRUPT alarm, because etcd serves none then.
