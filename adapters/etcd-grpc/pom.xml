@@ -40,6 +40,11 @@
       <artifactId>jetcd-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-crypto</artifactId>
+      <version>7.2.0</version>
+    </dependency>
+    <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>contract</artifactId>
       <scope>test</scope>

@@ -33,13 +33,16 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final VitalsCall vitalsCall;
     private final Calls calls;
     private final SnapshotDirectory snapshotDirectory;
+    private final Logins logins;
+    private final SnapshotLogins snapshotLogins;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         calling = new CallThreads("etcd-", clock);
         var trust = new Trust(access.tls());
         dialer = new Dialer(trust, access.tunnel(), calling.threads(), access.loops());
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
-        var logins = new Logins(access.login(), dialer, calling.threads());
+        snapshotLogins = new SnapshotLogins(access);
+        logins = new Logins(access.login(), dialer, calling.threads());
         look = new Look(dialer, logins, new PublicStatus(trust, access.tunnel(), calling.threads()));
         hashCall = new HashCall(dialer, logins);
         history = new History(dialer, logins);
@@ -127,7 +130,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public List<Snapshot> snapshots() {
-        return snapshotDirectory.snapshots();
+        return snapshotLogins.added(snapshotDirectory.snapshots(), logins.hasToken());
     }
 
     @Override

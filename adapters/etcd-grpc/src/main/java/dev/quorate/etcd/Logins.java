@@ -107,6 +107,10 @@ final class Logins {
         return login.isEmpty() ? Token.NONE : logIn(endpoint, within);
     }
 
+    boolean hasToken() {
+        return tokens.values().stream().anyMatch(token -> token.value().isPresent());
+    }
+
     boolean isConfigured() {
         return login.isPresent();
     }

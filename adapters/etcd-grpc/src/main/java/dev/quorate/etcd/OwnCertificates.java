@@ -40,6 +40,12 @@ record OwnCertificates(Credentials credentials, Optional<PrivateKey> key) {
         return new OwnCertificates(new Credentials(authority, Optional.of(identity), user), fitting);
     }
 
+    static Optional<String> commonName(EtcdAccess access) {
+        return access.tls()
+                .flatMap(EtcdAccess.Tls::client)
+                .flatMap(client -> pem(client.certificate()).commonName());
+    }
+
     private static Credentials.Pem pem(Path file) {
         try (var in = Files.newInputStream(file)) {
             var text = new String(in.readNBytes(LONGEST_FILE), StandardCharsets.ISO_8859_1);

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView.Answered;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
@@ -90,7 +91,15 @@ final class LoginInRepairTest {
         Users.require(first, new Trust(tls(made, "root")));
 
         assertThat(etcd.mayAdminister(first, Await.DEADLINE)).isEqualTo(new Probe.Result.Met());
+        assertThat(etcd.call(new EtcdCall.Save("by-name.db"), first, Await.DEADLINE))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(etcd.snapshots().getFirst().login()).isEqualTo(new SnapshotLogin.Works());
         for (var name : List.of("guest", "stranger")) {
+            assertThat(bot(tls(made, name), Optional.empty())
+                            .snapshots()
+                            .getFirst()
+                            .login())
+                    .isInstanceOf(SnapshotLogin.Fails.class);
             assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, Await.DEADLINE))
                     .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
@@ -14,11 +16,14 @@ import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +131,51 @@ final class LoginTest {
         assertThat(isCurrent(etcd)).isTrue();
         assertThat(etcd.call(new EtcdCall.Add(peerUrl(), true), endpoint, Await.DEADLINE))
                 .isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void a_snapshot_is_judged_against_the_present_credentials() {
+        var password = new AtomicReference<>(ROOT.password().get());
+        var root = as(Optional.of(new EtcdAccess.Login("root", password::get)));
+        save(root, "open.db");
+        assertThat(loginOf(root)).isEqualTo(new SnapshotLogin.NotNeeded(false));
+        requireLogin();
+        save(root, "closed.db");
+
+        assertThat(root.snapshots())
+                .map(Snapshot::login)
+                .containsExactly(new SnapshotLogin.Works(), new SnapshotLogin.NotNeeded(true));
+        for (var other : List.of("rotated", "", "longer than bcrypt reads ".repeat(4))) {
+            password.set(other);
+            assertThat(loginOf(root)).isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "root"));
+        }
+        assertThat(loginOf(as(Optional.of(Users.GUEST))))
+                .isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.NOT_ROOT, "guest"));
+        assertThat(loginOf(as(Optional.of(new EtcdAccess.Login("new", password::get)))))
+                .isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.NO_SUCH_USER, "new"));
+        assertThat(loginOf(as(Optional.empty())))
+                .isEqualTo(new SnapshotLogin.Fails(SnapshotLogin.Cause.NO_CREDENTIALS, ""));
+    }
+
+    @Test
+    void a_snapshot_cannot_make_the_bot_hash_for_days() throws IOException {
+        requireLogin();
+        save(as(Optional.of(ROOT)), "costly.db");
+        var file = cluster.directory().resolve("snapshots/costly.db");
+        Files.writeString(
+                file,
+                Files.readString(file, StandardCharsets.ISO_8859_1).replace("$2a$04$", "$2a$31$"),
+                StandardCharsets.ISO_8859_1);
+
+        assertThat(loginOf(as(Optional.of(ROOT)))).isEqualTo(new SnapshotLogin.Unchecked());
+    }
+
+    private void save(GrpcEtcd etcd, String name) {
+        assertThat(etcd.call(new EtcdCall.Save(name), endpoint, Await.DEADLINE)).isInstanceOf(Outcome.Done.class);
+    }
+
+    private static SnapshotLogin loginOf(GrpcEtcd etcd) {
+        return etcd.snapshots().getFirst().login();
     }
 
     private void requireLogin() {

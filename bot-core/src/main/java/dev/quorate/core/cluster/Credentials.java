@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// What the bot is configured to show to a cluster, as far as it is no secret.
 public record Credentials(Optional<Pem> authority, Optional<Identity> identity, Optional<String> user) {
@@ -8,7 +9,16 @@ public record Credentials(Optional<Pem> authority, Optional<Identity> identity, 
     public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty(), Optional.empty());
 
     /// A file on the bot's machine. `content` is empty if it cannot be read or holds no certificate.
-    public record Pem(String path, Optional<CertificateChain> content) {}
+    public record Pem(String path, Optional<CertificateChain> content) {
+        /// Without a login, etcd takes the common name of a client's certificate for the user.
+        public Optional<String> commonName() {
+            return content.flatMap(chain -> Pattern.compile("(?:^|,)CN=([^,]+)")
+                            .matcher(chain.subject())
+                            .results()
+                            .findFirst())
+                    .map(found -> found.group(1));
+        }
+    }
 
     public record Identity(Pem certificate, String keyPath, Key key) {}
 

@@ -5,8 +5,11 @@ import java.util.Optional;
 /// Whether the bot could log in as root to a cluster restored from a snapshot, which brings back its users and
 /// passwords. It is never stored, because it depends on the credentials that the bot has now.
 public sealed interface SnapshotLogin {
-    /// The file is not at hand, or the check has no result.
+    /// The file is not at hand, or its users cannot be read.
     record Unknown() implements SnapshotLogin {}
+
+    /// The snapshot asks for a password, and comparing it would take too long.
+    record Unchecked() implements SnapshotLogin {}
 
     /// Authentication is disabled in the snapshot.
     ///
@@ -40,6 +43,7 @@ public sealed interface SnapshotLogin {
             case Unknown _ -> Optional.empty();
             case NotNeeded(var neededNow) ->
                 neededNow ? Optional.of("Authentication is disabled in this snapshot.") : Optional.empty();
+            case Unchecked _ -> Optional.of("I have not checked my password against this snapshot.");
             case Works _ -> Optional.of("My login works after a restore.");
             case Fails fails -> Optional.of("I could not log in after a restore: " + fails.clause() + ".");
         };

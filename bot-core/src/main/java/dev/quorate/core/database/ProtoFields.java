@@ -2,8 +2,12 @@ package dev.quorate.core.database;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The fields of one small protobuf message: enough to read what etcd stores without a dependency.
 public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
@@ -14,26 +18,37 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
 
     /// Parses a message up to the first bytes that are not valid protobuf.
     public static ProtoFields of(ByteBuffer message) {
-        return of(message, false);
+        return parse(message, false, _ -> {});
     }
 
     /// Parses the start of a message. Of a field that goes on beyond it, the bytes that are there are kept.
     public static ProtoFields ofStart(ByteBuffer start) {
-        return of(start, true);
+        return parse(start, true, _ -> {});
     }
 
-    private static ProtoFields of(ByteBuffer message, boolean cut) {
+    private static ProtoFields parse(ByteBuffer message, boolean cut, Consumer<ProtoFields> afterEach) {
         var fields = new ProtoFields(new HashMap<>(), new HashMap<>());
         var bytes = message.duplicate();
         try {
             var more = true;
             while (more && bytes.hasRemaining()) {
                 more = fields.add(bytes, cut);
+                afterEach.accept(fields);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             // The message ends in the middle of a field. The earlier fields are kept.
         }
         return fields;
+    }
+
+    /// Returns all values of a repeated field of strings or bytes.
+    static List<ByteBuffer> repeated(ByteBuffer message, int field) {
+        var values = new ArrayList<ByteBuffer>();
+        parse(
+                message,
+                false,
+                fields -> Optional.ofNullable(fields.pieces.remove(field)).ifPresent(values::add));
+        return values;
     }
 
     /// Returns zero for an absent field, as protobuf does.

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -14,7 +14,6 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// etcd answers, and turns the bot away.
@@ -47,6 +46,7 @@ final class BotLogin implements Detector {
                 .flatMap(member -> member.vitals().denial().map(denial -> finding(denial, member)).stream())
                 .findFirst()
                 .or(() -> unspecified(seen))
+                .map(finding -> finding.meaning(meaning(seen)))
                 .stream()
                 .toList();
     }
@@ -62,15 +62,17 @@ final class BotLogin implements Detector {
                 .findFirst()
                 .map(silent -> PASSWORD.at(new Subject.Bot(), "etcd does not let me in.")
                         .shownBy(Clue.read(silent.evidence().at(), silent.endpoint() + ": " + silent.why() + "."))
-                        .meaning(OWN_TROUBLE)
                         .curedBy(new Cure.ByHand("Check auth.username and auth.password-file in my configuration, and"
                                 + " that this user has the role root. If the login was only slow, ask again.")));
     }
 
     private static Finding finding(Vitals.Denial denial, Patient member) {
         var credentials = member.vitals().credentials();
-        var user = Figures.foreign(
-                credentials.user().or(() -> commonName(credentials)).orElse(""));
+        var user = Figures.foreign(credentials
+                .user()
+                .or(() ->
+                        credentials.identity().flatMap(own -> own.certificate().commonName()))
+                .orElse(""));
         var bot = new Subject.Bot();
         var found = switch (denial) {
             case NO_USER ->
@@ -92,19 +94,14 @@ final class BotLogin implements Detector {
                                 "etcdctl --user=root user grant-role " + Figures.shell(user) + " root"));
         };
         return found.shownBy(
-                        Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."))
-                .meaning(OWN_TROUBLE);
+                Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."));
     }
 
-    /// Without a login, etcd takes the common name of the certificate for the user.
-    private static Optional<String> commonName(Credentials credentials) {
-        return credentials
-                .identity()
-                .flatMap(identity -> identity.certificate().content())
-                .flatMap(chain -> Pattern.compile("(?:^|,)CN=([^,]+)")
-                        .matcher(chain.subject())
-                        .results()
-                        .findFirst())
-                .map(found -> found.group(1));
+    /// A password that was right before a restore may be wrong after it.
+    private static String meaning(ClusterState seen) {
+        return !seen.lineage().setAside().isEmpty()
+                        && seen.snapshots().stream().anyMatch(one -> one.login() instanceof SnapshotLogin.Fails)
+                ? OWN_TROUBLE + " If this began with a restore, etcd now has the users and passwords of that snapshot."
+                : OWN_TROUBLE;
     }
 }

@@ -38,7 +38,7 @@ public final class Figures {
     }
 
     /// Returns a path as one word of a shell command.
-    static String shell(String path) {
+    public static String shell(String path) {
         return path.matches("[\\w./:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

@@ -28,8 +28,9 @@ public final class Summary {
                 .filter(RunEvent.Verified.class::isInstance)
                 .map(RunEvent.Verified.class::cast)
                 .toList();
-        var quorum =
-                verified.isEmpty() ? "" : " Now " + verified.getLast().quorum().words() + ".";
+        var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
+                ? ""
+                : " Now " + verified.getLast().quorum().words() + ".";
         return Sentences.lines(
                 progress.request().plan().title() + ", in " + seconds(Duration.between(progress.permitted(), now)) + "."
                         + PausesText.of(progress.request().plan(), entries) + quorum,

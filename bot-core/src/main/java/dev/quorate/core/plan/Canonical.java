@@ -75,6 +75,7 @@ final class Canonical {
                     RecoveryCheck.SelfPromoted _,
                     RecoveryCheck.FurthestOfSide _,
                     RecoveryCheck.MayServe _,
+                    RecoveryCheck.ServesOrDenies _,
                     RecoveryCheck.NoOldAlarm _,
                     RecoveryCheck.AllBack _,
                     RecoveryCheck.Reached _,

@@ -55,7 +55,8 @@ public final class Commands {
                 List.of(etcdctl.members());
             case ClusterCheck.StandsAlone _, DataCheck.WritesAlone _, ClusterCheck.PeerUrlIs _ ->
                 List.of(etcdctl.members());
-            case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _ -> List.of(etcdctl.status());
+            case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _, RecoveryCheck.ServesOrDenies _ ->
+                List.of(etcdctl.status());
             case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
             case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ -> List.of(etcdctl.status());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);

@@ -105,6 +105,7 @@ final class HashedWords {
             case RecoveryCheck.AllBack(var voters) ->
                 "all " + voters + " voters are healthy, none else is listed, and no alarm but NOSPACE is raised";
             case RecoveryCheck.SelfPromoted _, RecoveryCheck.FurthestOfSide _ -> "";
+            case RecoveryCheck.ServesOrDenies(var hosts) -> "etcd serves or denies access on " + hosts;
             case RecoveryCheck.Reached(var revision) -> "revision is at least " + revision;
         };
     }

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.MemberId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// A check of the plan in which one member goes on alone.
 public sealed interface RecoveryCheck extends Check {
@@ -157,6 +158,40 @@ public sealed interface RecoveryCheck extends Check {
                     .anyMatch(view -> view.endpoint().address().equals(host)
                             && view instanceof EndpointView.Silent silent
                             && silent.kind() != EndpointView.Silence.REFUSED);
+        }
+    }
+
+    /// What can be seen of a restored cluster whose users turn the bot away: each member serves or denies access.
+    /// The member list needs a login too, so for a host without a configured endpoint only the unit is known.
+    record ServesOrDenies(List<Address> hosts) implements RecoveryCheck {
+        public ServesOrDenies {
+            hosts = List.copyOf(hosts);
+        }
+
+        @Override
+        public String words() {
+            return "etcd is up on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "));
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return hosts.stream()
+                    .filter(host -> !isUp(host, seen))
+                    .findFirst()
+                    .<Verdict>map(host -> Verdict.not("etcd on " + host + " does not serve yet"))
+                    .orElseGet(() -> Verdict.holds(words()));
+        }
+
+        private static boolean isUp(Address host, ClusterState seen) {
+            return seen.endpoints().stream()
+                    .filter(view -> view.endpoint().address().equals(host))
+                    .findFirst()
+                    .map(view -> switch (view) {
+                        case EndpointView.Answered answered -> answered.reading() instanceof EndpointView.Current;
+                        case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.DENIED;
+                    })
+                    .orElseGet(() ->
+                            seen.unit(host).filter(HostView.UnitFacts::running).isPresent());
         }
     }
 

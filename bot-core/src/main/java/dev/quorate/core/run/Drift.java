@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Effects.Fact;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
 /// - all facts about members while a plan stops a cluster that served
+/// - all facts about the members of a restored cluster that is expected to refuse our login
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class Drift {
     private Drift() {}
@@ -97,6 +99,7 @@ public final class Drift {
         var touched = addresses(plan, begun);
         var leaving = leaving(plan, begun);
         var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
+                || isLockedOutAsPlanned(plan, begun)
                 || isStalled(plan, begun, now)
                 || isWholeAgain(plan, begun, baseline, now)
                 || isGivenUp(plan, begun, baseline, now);
@@ -196,6 +199,11 @@ public final class Drift {
     private static boolean mayHaveRegainedQuorum(Plan plan, int begun, Fingerprint baseline) {
         return isLost(baseline)
                 && effects(plan, begun).anyMatch(effects -> effects.starts().isPresent());
+    }
+
+    private static boolean isLockedOutAsPlanned(Plan plan, int begun) {
+        return plan.steps().stream().anyMatch(step -> step.after() instanceof RecoveryCheck.ServesOrDenies)
+                && effects(plan, begun).anyMatch(Effects::runsUnit);
     }
 
     /// Once a step has stopped the member that was a cluster of its own, the others can be seen.

@@ -241,6 +241,18 @@ class CheckTest {
                         Scene.of(1).silent(1).host(1, SceneHost::crashLoops),
                         "not",
                         "does not answer yet"),
+                row(
+                        "locked out",
+                        new RecoveryCheck.ServesOrDenies(List.of(Scene.address(1), Scene.address(2))),
+                        Scene.of(3).silent(2, EndpointView.Silence.DENIED, "wrong password"),
+                        "holds",
+                        "is up"),
+                row(
+                        "down, not locked",
+                        new RecoveryCheck.ServesOrDenies(List.of(Scene.address(2))),
+                        Scene.of(3).silent(2),
+                        "not",
+                        "does not serve"),
                 row("the only copy", DOWN_WITH_MORE, outvoted(1), "holds", "has revision 298"),
                 row("no longer the only copy", DOWN_WITH_MORE, outvoted(700), "never", "no longer shows"),
                 row("back again", DOWN_WITH_MORE, Scene.of(3), "never", "answers again"),

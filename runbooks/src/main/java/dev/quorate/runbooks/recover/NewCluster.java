@@ -42,7 +42,13 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     /// - `kind`: what people call it
     /// - `file`: its path in the data directory
     /// - `at`: when it was last written
-    record Source(String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms) {
+    /// - `admitsBot`: false if its users may turn the bot away. No step after the first start may then need a login
+    record Source(
+            String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms, boolean admitsBot) {
+        Source(String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms) {
+            this(kind, file, at, revision, bytes, mayHaveAlarms, true);
+        }
+
         String entry() {
             return file.split("/", 2)[0];
         }
@@ -97,6 +103,9 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     }
 
     List<Step> verify(Genesis genesis) {
+        if (!source.admitsBot()) {
+            return List.of(VerifySteps.that(ask, "Verify that all members answer", answering(places.size()), 120));
+        }
         var steps = new ArrayList<>(proofs());
         places.forEach(
                 place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
@@ -189,11 +198,18 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
         var majority = places.size() / 2 + 1;
         var steps = new ArrayList<Step>();
         places.subList(0, majority).forEach(place -> steps.addAll(bringUp(place, genesis)));
-        steps.add(VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
+        steps.add(VerifySteps.that(ask, "Verify that a majority answers", answering(majority), 120)
                 .sealing("clients write to the restored cluster from here on"));
         places.subList(majority, places.size())
                 .forEach(place -> bringUp(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;
+    }
+
+    private Check answering(int count) {
+        return source.admitsBot()
+                ? new ClusterCheck.HealthyVoters(count)
+                : new RecoveryCheck.ServesOrDenies(
+                        places.stream().limit(count).map(EtcdHost::address).toList());
     }
 
     /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.

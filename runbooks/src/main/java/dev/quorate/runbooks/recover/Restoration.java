@@ -40,7 +40,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 snapshot.at(),
                 snapshot.revision(),
                 snapshot.bytes(),
-                !snapshot.alarms().isEmpty());
+                !snapshot.alarms().isEmpty(),
+                new RestoredLogin(snapshot).admitsBot());
         var anew = new NewCluster(
                 ask,
                 cluster,
@@ -68,7 +69,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         }
         steps.addAll(anew.start(genesis));
         steps.addAll(anew.verify(genesis));
-        if (places.size() > 1) {
+        if (places.size() > 1 && anew.source().admitsBot()) {
             steps.add(VerifySteps.sameData(ask, places.size()));
         }
         return new Plan(
@@ -115,9 +116,12 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         var remarks = new ArrayList<String>();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
                 + age.toMinutes() + " min old, revision " + snapshot.revision() + ".");
+        remarks.addAll(new RestoredLogin(snapshot).remarks());
         serving().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
         remarks.addAll(anew.remarks(genesis));
-        alarms(anew.places()).forEach(remarks::add);
+        if (anew.source().admitsBot()) {
+            alarms(anew.places()).forEach(remarks::add);
+        }
         cluster.survivors().stream()
                 .filter(one -> !one.isEmpty() && !isHeldByQuorum(one))
                 .map(this::givenUp)

@@ -16,6 +16,7 @@ import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory is usable or the data is wrong.
 /// What was written after the snapshot is lost, and so is all v2 data. A cluster that serves is stopped for it.
@@ -81,7 +82,10 @@ public final class RestoreCluster implements Runbook {
                                 snapshot.get(),
                                 cluster.voters(),
                                 ask.targets(LostHosts.SLOT),
-                                new Doubts(snapshot.get(), cluster.seen()).remarks()))
+                                Stream.concat(
+                                                new Doubts(snapshot.get(), cluster.seen()).remarks().stream(),
+                                                new RestoredLogin(snapshot.get()).warning().stream())
+                                        .toList()))
                         .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost.absent()))
                         .or(() -> ServingCluster.of(cluster).flatMap(serving -> serving.refusal(refusals)))
                         .or(() -> lost.refusal(snapshot.get()))

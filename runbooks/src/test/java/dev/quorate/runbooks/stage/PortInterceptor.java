@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Stands between the engine and its cluster, and lets a test do something at a certain moment: right before an
@@ -74,6 +76,12 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// What happens right before the files of a running member are read, each time.
     public volatile Interference beforeReading = () -> {};
 
+    /// What every snapshot says about the bot's login.
+    public volatile SnapshotLogin snapshotLogin = new SnapshotLogin.Unknown();
+
+    /// Which of the members that answer turn the bot away.
+    public volatile Predicate<EndpointView.Answered> denies = _ -> false;
+
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
@@ -110,6 +118,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
             meddle(late.effect());
         }
         var view = lagging(cluster.look(endpoint, deadline));
+        if (view instanceof EndpointView.Answered answered && denies.test(answered)) {
+            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
+        }
         if (hidden.contains(endpoint.host())) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
         }
@@ -257,5 +268,10 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     @Override
     public HostPort hosts() {
         return cluster;
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return cluster.snapshots().stream().map(one -> one.with(snapshotLogin)).toList();
     }
 }

@@ -1,0 +1,51 @@
+package dev.quorate.core.database;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// What a database of etcd says about one user. The bucket `auth` has the switch, and `authUsers` has an
+/// `authpb.User{password=2, roles=3}` under each name.
+public sealed interface StoredAuth {
+    record Disabled() implements StoredAuth {}
+
+    record NoSuchUser() implements StoredAuth {}
+
+    /// `bcryptHash` is empty for a user who can only log in by certificate.
+    record User(String bcryptHash, boolean isRoot) implements StoredAuth {
+        private static final int MOST_BYTES = 64 << 10;
+
+        @Override
+        public String toString() {
+            return "a user of etcd";
+        }
+    }
+
+    /// Throws for a damaged file as for an unreadable one.
+    static StoredAuth read(Bytes file, String user) throws IOException {
+        var bolt = BoltFile.open(file);
+        if (value(bolt, "auth", "authEnabled")
+                .filter(flag -> flag.hasRemaining() && flag.get() == 1)
+                .isEmpty()) {
+            return new Disabled();
+        }
+        return value(bolt, "authUsers", user)
+                .<StoredAuth>map(stored -> new User(
+                        text(ProtoFields.of(stored).bytes(2)),
+                        ProtoFields.repeated(stored, 3).stream()
+                                .map(StoredAuth::text)
+                                .anyMatch("root"::equals)))
+                .orElseGet(NoSuchUser::new);
+    }
+
+    private static Optional<ByteBuffer> value(BoltFile bolt, String bucketName, String key) throws IOException {
+        var bucket = bolt.bucket(bucketName);
+        var entry = bucket.isPresent() ? bucket.get().get(key) : Optional.<BucketEntry>empty();
+        return entry.isPresent() ? Optional.of(entry.get().value(User.MOST_BYTES)) : Optional.empty();
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes).toString();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.detect.Figures;
+import dev.quorate.core.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What a restore means for logins: it brings back the snapshot's users and passwords. A snapshot that locks the bot
+/// out is not refused, because it may be the only copy of the data, and clients have logins of their own.
+record RestoredLogin(Snapshot snapshot) {
+
+    boolean admitsBot() {
+        return lockout().isEmpty();
+    }
+
+    /// For a restore by a plan or by hand.
+    Optional<String> warning() {
+        return snapshot.login().equals(new SnapshotLogin.NotNeeded(true))
+                ? Optional.of(
+                        "WARNING: Authentication is disabled in this snapshot. After the restore, every client that"
+                            + " can connect may read and write all keys, until you set up the users and run `etcdctl"
+                            + " auth enable`.")
+                : lockout()
+                        .map(why ->
+                                "WARNING: " + why + ". Clients also need the passwords from the time of the snapshot.");
+    }
+
+    List<String> remarks() {
+        var remarks = new ArrayList<>(warning().stream().toList());
+        if (!admitsBot()) {
+            remarks.add(
+                    "I start all members without logging in, so I cannot verify their health or compare their data.");
+            snapshot.alarms().stream()
+                    .map(Alarm::kind)
+                    .distinct()
+                    .forEach(kind -> remarks.add("WARNING: The snapshot has a " + kind
+                            + " alarm, which I cannot disarm without a login. etcd refuses writes"
+                            + " until you run `etcdctl alarm disarm`."));
+            remarks.add(Plan.AFTERWARDS + "etcd has the users and passwords of the snapshot. " + cure() + " Then ask "
+                    + BotCommand.HEALTH + ".");
+        }
+        return remarks;
+    }
+
+    private Optional<String> lockout() {
+        return switch (snapshot.login()) {
+            case SnapshotLogin.Unknown _, SnapshotLogin.NotNeeded _, SnapshotLogin.Works _ -> Optional.empty();
+            case SnapshotLogin.Unchecked _ ->
+                Optional.of("This restore may lock me out: checking my password against the snapshot takes too long");
+            case SnapshotLogin.Fails fails -> Optional.of("This restore locks me out: " + fails.clause());
+        };
+    }
+
+    private String cure() {
+        if (!(snapshot.login() instanceof SnapshotLogin.Fails(var cause, var name))) {
+            return "If my password was another one then, put that into my auth.password-file.";
+        }
+        var user = Figures.shell(name);
+        var grant = "`etcdctl --user=root user grant-role " + user + " root`";
+        return switch (cause) {
+                    case NO_CREDENTIALS ->
+                        "Add auth.username and auth.password-file to this cluster in my configuration, and restart me.";
+                    case NO_SUCH_USER ->
+                        "To let me in, run `etcdctl --user=root user add " + user + "` and " + grant + ".";
+                    case OTHER_PASSWORD ->
+                        "To let me in, run `etcdctl --user=root user passwd " + user
+                                + "`: log in with root's old password, and set my present one.";
+                    case NOT_ROOT -> "To let me in, run " + grant + ".";
+                }
+                + " If root's old password is lost, a client certificate with the common name root logs in without it,"
+                + " once etcd has `client-cert-auth`.";
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A restore of a snapshot whose users are not those of the cluster.
+class RestoredLoginTest {
+    private static final String RESTORE = "restore cluster from latest because it is time";
+
+    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 0), "3.6.7");
+
+    @BeforeEach
+    void save() throws InterruptedException {
+        bot.runs("save snapshot");
+        bot.outcome();
+        bot.clock.pause(Duration.ofMinutes(5));
+    }
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_restore_that_locks_the_bot_out_starts_all_members(SnapshotLogin.Cause cause) throws InterruptedException {
+        bot.interceptor.snapshotLogin = new SnapshotLogin.Fails(cause, "quorate");
+        // A password is only checked with a quorum.
+        bot.interceptor.before(
+                "Start",
+                () -> bot.interceptor.denies = view ->
+                        cause == SnapshotLogin.Cause.NO_CREDENTIALS || view.reading() instanceof EndpointView.Current);
+        var told = bot.told();
+        bot.approve(bot.plan(RESTORE));
+
+        assertThat(bot.outcomeAfter(told).text())
+                .startsWith("done: ")
+                .contains("passwords of the snapshot")
+                .doesNotContain("0 voters");
+        assertThat(bot.answer("alice", "diagnose")).contains("passwords of that snapshot");
+        bot.interceptor.denies = _ -> false;
+        assertThat(bot.answer("alice", "health")).contains("5 voters, 5 healthy");
+    }
+
+    @Test
+    void the_card_warns_of_another_password() throws InterruptedException {
+        assertThat(card(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "quorate")))
+                .contains("locks me out", "another password for my user quorate");
+    }
+
+    @Test
+    void the_card_warns_of_a_cluster_that_will_be_open() throws InterruptedException {
+        assertThat(card(new SnapshotLogin.NotNeeded(true))).contains("Authentication is disabled", "Compare the data");
+    }
+
+    @Test
+    void a_login_that_works_changes_nothing() throws InterruptedException {
+        assertThat(card(new SnapshotLogin.Works()))
+                .contains("Compare the data")
+                .doesNotContain("password", "Authentication");
+    }
+
+    private String card(SnapshotLogin login) throws InterruptedException {
+        bot.interceptor.snapshotLogin = login;
+        return bot.answer("alice", RESTORE);
+    }
+}
