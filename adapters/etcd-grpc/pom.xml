@@ -42,7 +42,6 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
-      <version>7.2.0</version>
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
