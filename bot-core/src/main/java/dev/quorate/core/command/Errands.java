@@ -52,7 +52,7 @@ record Errands(Sentence sentence, Replies replies) {
     }
 
     private ParsedCommand keepQuiet(String why) {
-        var time = QuietWords.timeIn(String.join(" ", sentence.typed())).orElse("1h");
+        var time = Durations.firstIn(String.join(" ", sentence.typed())).orElse("1h");
         return replies.advice(
                 why, "To keep me from calling anybody for " + time + ", say `" + replies.here("quiet " + time) + "`.");
     }

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.command.Durations;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.record.RunList;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
@@ -35,10 +35,14 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
     }
 
     private Instant since(String text) {
+        var ambiguity = Durations.ambiguity(text);
+        if (ambiguity.isPresent()) {
+            throw given.wrong("--since " + ambiguity.get() + ".");
+        }
         try {
-            return text.matches("(?i)\\d{1,5}[mhd]")
-                    ? clock.now().minus(Duration.parse((text.matches("(?i).*d") ? "P" : "PT") + text))
-                    : Instant.parse(text.contains(":") ? text : text + "T00:00:00Z");
+            return Durations.parse(text)
+                    .map(ago -> clock.now().minus(ago))
+                    .orElseGet(() -> Instant.parse(text.contains(":") ? text : text + "T00:00:00Z"));
         } catch (DateTimeParseException _) {
             throw given.wrong("--since must look like 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z.");
         }

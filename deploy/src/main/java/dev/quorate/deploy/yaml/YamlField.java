@@ -1,5 +1,6 @@
 package dev.quorate.deploy.yaml;
 
+import dev.quorate.core.command.Durations;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -25,7 +26,6 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     private static final Pattern VARIABLE =
             Pattern.compile("(\\$\\{[^}/]*+}|\\$\\(\\w++\\)|\\$[A-Za-z_]\\w*+|\\{\\{[^}/]*+}}|^%[A-Za-z](?=/))[^/]*+");
 
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smh])");
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
     /// The whole of a YAML text.
@@ -167,16 +167,13 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
 
     /// `wanted` describes the bounds for the error message.
     public Duration duration(Duration least, Duration most, String wanted) {
-        var match = DURATION.matcher(text(wanted).toLowerCase(Locale.ROOT));
-        if (!match.matches()) {
-            throw wrong("not a duration; write " + wanted);
+        var text = text(wanted);
+        // Nobody means months for a setting that ends at a day.
+        var ambiguity = Durations.ambiguity(text).filter(_ -> most.toDays() > 1);
+        if (ambiguity.isPresent()) {
+            throw wrong(ambiguity.get());
         }
-        var count = Long.parseLong(match.group(1));
-        var time = switch (match.group(2)) {
-            case "s" -> Duration.ofSeconds(count);
-            case "m" -> Duration.ofMinutes(count);
-            default -> Duration.ofHours(count);
-        };
+        var time = Durations.parse(text).orElseThrow(() -> wrong("not a duration; write " + wanted));
         if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
             throw wrong("too short or too long; write " + wanted);
         }
