@@ -20,8 +20,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Drills snapshots with the etcd programs of this machine, in folders below `home`.
-public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implements RestoreDrill {
+/// Drills snapshots with the etcd programs of this machine, in folders below `home`. `systemRoot` holds `proc` and
+/// `sys`.
+public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path systemRoot) implements RestoreDrill {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int PAGES_BETWEEN_LOOKS = 1024;
     private static final Duration AT_LEAST = Duration.ofMinutes(3);
@@ -33,8 +34,11 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implem
     private static final int LONGEST_COMPLAINT = 200;
 
     /// Go ends with the same code for these as for bad data.
-    private static final Pattern SHORTAGE =
-            Pattern.compile("no space left|quota exceeded|cannot allocate memory|out of memory|too many open files");
+    private static final Pattern SHORTAGE = Pattern.compile("no space left|quota exceeded|too many open files");
+
+    public ProgramDrill(Path home, EtcdPrograms programs, Clock clock) {
+        this(home, programs, clock, Path.of("/"));
+    }
 
     /// Removes the copies that a power loss has left. Call it before the first drill.
     public static void sweep(Path home) throws IOException {
@@ -84,7 +88,9 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implem
     private Brake limited(Snapshot snapshot, Brake brake) {
         var most = AT_LEAST.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
         var end = clock.elapsed().plus(most);
+        var memory = CgroupMemory.below(systemRoot);
         return () -> {
+            memory.check();
             brake.check();
             if (clock.elapsed().compareTo(end) > 0) {
                 throw new IOException("it took more than " + most.toMinutes() + " min");
@@ -121,9 +127,10 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implem
     /// The snapshot is blamed only if nothing was short, and the same etcd starts without it.
     private Result failed(Scratch.Running program, EtcdPrograms.Kit kit, Brake brake)
             throws IOException, InterruptedException {
+        program.throwIfOutOfMemory();
         if (program.process().exitValue() > SIGNALED) {
-            throw new IOException(program.name() + " got signal "
-                    + (program.process().exitValue() - SIGNALED) + ". If it was OOM-killed, raise my memory limit");
+            throw new IOException(
+                    program.name() + " got signal " + (program.process().exitValue() - SIGNALED));
         }
         var complaint = program.complaint();
         var why = program.name() + " failed: " + Escaped.cut(Escaped.line(essence(complaint)), LONGEST_COMPLAINT);

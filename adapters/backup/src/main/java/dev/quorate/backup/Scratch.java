@@ -1,6 +1,7 @@
 package dev.quorate.backup;
 
 import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.RestoreDrill;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,9 @@ import java.util.regex.Pattern;
 /// A private folder and the programs that run in it. Neither outlives the bot, even if that is killed: shells wait on
 /// pipes from the bot, and the kernel closes those.
 final class Scratch implements Closeable {
-    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final int KILLED = 128 + 9;
+    private static final Pattern NO_MEMORY = Pattern.compile("cannot allocate memory|out of memory");
     private static final Duration TO_END = Duration.ofSeconds(30);
     private static final int MOST_SAID = 64 << 10;
 
@@ -76,10 +79,29 @@ final class Scratch implements Closeable {
 
         /// Waits until the program ends or the brake throws. Returns whether it succeeded.
         boolean succeeds(Brake brake) throws IOException, InterruptedException {
-            while (!process.waitFor(POLL)) {
+            do {
                 brake.check();
-            }
+            } while (!process.waitFor(POLL));
+            throwIfOutOfMemory();
             return process.exitValue() == 0;
+        }
+
+        /// For a program that has ended.
+        void throwIfOutOfMemory() throws IOException {
+            if (process.exitValue() == KILLED) {
+                throw new RestoreDrill.OutOfMemory(name + " got signal 9, so it was probably OOM-killed");
+            }
+            if (process.exitValue() != 0
+                    && NO_MEMORY.matcher(start(errors) + complaint()).find()) {
+                throw new RestoreDrill.OutOfMemory(name + " ran out of memory");
+            }
+        }
+
+        /// Go's traces can be so long that their cause is not in the end of the file.
+        private static String start(Path file) throws IOException {
+            try (var in = Files.newInputStream(file)) {
+                return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
+            }
         }
 
         /// Whether it has ended after a short wait.

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Drills with a real etcd.
 @Tag("slow")
@@ -243,11 +245,39 @@ final class ProgramDrillTest {
         var version = "[ \"$1\" != --version ] || exec " + EtcdBinary.path() + " --version\n";
         var killed = standIn(version + "kill -9 $$");
         assertThatThrownBy(() -> drill(home, killed).restore(saved, 4, Brake.NEVER))
-                .hasMessageContaining("signal 9");
+                .isInstanceOf(RestoreDrill.OutOfMemory.class);
+        var starved = standIn(version + "echo 'fatal error: runtime: out of memory' >&2; seq 30000 >&2; exit 2");
+        assertThatThrownBy(() -> drill(home, starved).restore(saved, 4, Brake.NEVER))
+                .isInstanceOf(RestoreDrill.OutOfMemory.class);
 
         var broken = standIn(version + "echo 'panic: not on this kernel' >&2; exit 2");
         assertThatThrownBy(() -> drill(home, broken).restore(saved, 4, Brake.NEVER))
                 .hasMessageContaining("not on this kernel");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0::/pod/bot, pod, memory.max, anon, file",
+        "4:memory:/docker/1, memory, memory.limit_in_bytes, total_rss, total_cache"
+    })
+    void a_drill_ends_near_the_memory_limit_but_not_for_a_full_page_cache(
+            String own, String folder, String limit, String heap, String cache) throws Exception {
+        Files.writeString(Files.createDirectories(home.resolve("proc/self")).resolve("cgroup"), own);
+        var group = Files.createDirectories(home.resolve("sys/fs/cgroup/" + folder));
+        Files.writeString(group.resolve(limit), "805306368\n");
+        var stat = Files.writeString(group.resolve("memory.stat"), heap + " 200000000\n" + cache + " 605000000\n");
+        var drill = new ProgramDrill(
+                home.resolve("drills"), new EtcdPrograms(OneEtcd.programs()), new SettableClock(Fixtures.NOON), home);
+        assertThat(drill.restore(saved, 4, Brake.NEVER)).isInstanceOf(RestoreDrill.Served.class);
+
+        assertThatThrownBy(() -> drill.restore(saved, 4, () -> {
+                    if (isListening(home)) {
+                        Files.writeString(stat, heap + " 750000000\n");
+                    }
+                }))
+                .isInstanceOf(RestoreDrill.OutOfMemory.class)
+                .hasMessageContaining("limit of 768 MiB");
+        assertThat(workingIn(home)).isEmpty();
     }
 
     private List<Path> standIn(String script) throws IOException {

@@ -1,0 +1,75 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.RestoreDrill;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// Ends a restore test before the bot's cgroup runs out of memory, because Kubernetes would then kill the whole
+/// container. The page cache does not count: a restore always fills it, and the kernel takes it back.
+record CgroupMemory(List<Limit> limits) implements Brake {
+    /// The reserve must cover what etcd allocates between two checks.
+    private static final long LEAST_RESERVE = 48L << 20;
+
+    private static final long MOST_RESERVE = 512L << 20;
+    private static final Set<String> USED_IN_V1 = Set.of("total_rss", "total_shmem");
+    private static final Set<String> USED_IN_V2 =
+            Set.of("anon", "shmem", "slab_unreclaimable", "kernel_stack", "pagetables", "sock");
+
+    record Limit(long bytes, Path stat, Set<String> unreclaimable) {}
+
+    /// Finds the limits of this process's cgroup and of those above it. `root` holds `proc` and `sys`.
+    static CgroupMemory below(Path root) {
+        var limits = new ArrayList<Limit>();
+        for (var line : lines(root.resolve("proc/self/cgroup"))) {
+            var fields = line.split(":", 3);
+            var isV2 = line.startsWith("0::");
+            if (fields.length == 3 && (isV2 || fields[1].equals("memory"))) {
+                var mount = root.resolve("sys/fs/cgroup").resolve(fields[1]);
+                // A container may be told the host's path, and see its own cgroup at the top.
+                for (var group = Path.of(mount + fields[2]).normalize();
+                        group != null && group.startsWith(mount);
+                        group = group.getParent()) {
+                    for (var limit : lines(group.resolve(isV2 ? "memory.max" : "memory.limit_in_bytes"))) {
+                        // No limit is `max`, or a number of 19 digits.
+                        if (limit.matches("\\d{1,18}")) {
+                            limits.add(new Limit(
+                                    Long.parseLong(limit),
+                                    group.resolve("memory.stat"),
+                                    isV2 ? USED_IN_V2 : USED_IN_V1));
+                        }
+                    }
+                }
+            }
+        }
+        return new CgroupMemory(List.copyOf(limits));
+    }
+
+    @Override
+    public void check() throws RestoreDrill.OutOfMemory {
+        for (var limit : limits) {
+            var used = lines(limit.stat()).stream()
+                    .map(line -> line.split(" ", 2))
+                    .filter(fields -> limit.unreclaimable().contains(fields[0]))
+                    .mapToLong(fields -> Long.parseLong(fields[1]))
+                    .sum();
+            if (used > limit.bytes() - Math.clamp(limit.bytes() / 8, LEAST_RESERVE, MOST_RESERVE)) {
+                throw new RestoreDrill.OutOfMemory("I stopped the restore test at " + (used >> 20)
+                        + " MiB, close to my memory limit of " + (limit.bytes() >> 20) + " MiB");
+            }
+        }
+    }
+
+    /// Where cgroups cannot be read, the kernel's OOM killer is the only guard.
+    private static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+}
