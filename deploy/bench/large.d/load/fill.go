@@ -11,10 +11,13 @@ import (
 )
 
 // As much as a large object of Kubernetes.
-const valueBytes = 16_000
+const largeValue = 16_000
+
+const smallValue = 200
 
 // Writes into the file directly: through raft, each member would keep gigabytes of entries in its memory.
-func fill(path string, bytes int64) error {
+// Each key is written `versions` times.
+func fill(path string, bytes int64, valueBytes int, versions int64) error {
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{NoSync: true})
 	if err != nil {
 		return err
@@ -27,7 +30,7 @@ func fill(path string, bytes int64) error {
 			full = tx.Size() >= bytes
 			for count := 0; count < 500 && !full; count++ {
 				revision++
-				if err := put(keys, revision, value); err != nil {
+				if err := put(keys, revision, revision-revision%versions, value); err != nil {
 					return err
 				}
 			}
@@ -69,10 +72,10 @@ func halve(path string) error {
 }
 
 // etcd stores a change under its revision, an underscore, and its place within that revision.
-func put(keys *bbolt.Bucket, revision int64, value []byte) error {
+func put(keys *bbolt.Bucket, revision, created int64, value []byte) error {
 	change := mvccpb.KeyValue{
-		Key: fmt.Appendf(nil, "fill/%08d", revision), Value: value,
-		CreateRevision: revision, ModRevision: revision, Version: 1,
+		Key: fmt.Appendf(nil, "fill/%08d", created), Value: value,
+		CreateRevision: created, ModRevision: revision, Version: 1 + revision - created,
 	}
 	stored, err := change.Marshal()
 	if err != nil {

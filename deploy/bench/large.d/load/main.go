@@ -1,6 +1,7 @@
 // Load for the trials with large databases.
 //
 //	load fill SNAPSHOT MEGABYTES   adds keys to a snapshot until it has that size
+//	load fill-small SNAPSHOT MB    the same with small keys, each written twice
 //	load halve SNAPSHOT            deletes the older half of its changes, which leaves their pages free
 //	load stalls ENDPOINT...        runs four kinds of client until its input ends, then prints how each has stalled
 //	load write ENDPOINT            writes until its input ends, then prints the longest pause in ms and the count of writes
@@ -15,10 +16,14 @@ import (
 
 func main() {
 	switch {
-	case len(os.Args) == 4 && os.Args[1] == "fill":
+	case len(os.Args) == 4 && (os.Args[1] == "fill" || os.Args[1] == "fill-small"):
+		valueBytes, versions := largeValue, int64(1)
+		if os.Args[1] == "fill-small" {
+			valueBytes, versions = smallValue, 2
+		}
 		megabytes, err := strconv.ParseInt(os.Args[3], 10, 64)
 		if err == nil {
-			err = fill(os.Args[2], megabytes*1_000_000)
+			err = fill(os.Args[2], megabytes*1_000_000, valueBytes, versions)
 		}
 		if err != nil {
 			log.Fatal(err)
@@ -33,6 +38,6 @@ func main() {
 	case len(os.Args) > 2 && os.Args[1] == "stalls":
 		stalls(os.Args[2:])
 	default:
-		log.Fatal("usage: load fill SNAPSHOT MEGABYTES, load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
+		log.Fatal("usage: load fill[-small] SNAPSHOT MEGABYTES, load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
 	}
 }

@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 /// history. Only keys that may have an older change are remembered, by a hash. If even these are too many, the keys
 /// are split by their hash, and the file is read once for each share.
 public final class KeyUsage {
-    /// 32 MiB, for three million keys.
-    private static final int MOST_SLOTS = 1 << 22;
+    /// 8 MiB, for 786,000 keys.
+    private static final int MOST_SLOTS = 1 << 20;
 
     private static final int MOST_SHARES = 256;
 
