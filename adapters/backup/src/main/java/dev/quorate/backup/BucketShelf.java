@@ -17,9 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
-public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
+public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers) implements Shelf {
     /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
     static final int PART_BYTES = 8 << 20;
+
+    private static final int RANGE_BYTES = 4 << 20;
+
+    /// A file up to this size needs none of the shared buffers.
+    private static final int SMALL_BYTES = 64 << 10;
 
     /// Enough for 50,000 snapshots.
     private static final int MOST_PAGES = 100;
@@ -31,10 +36,10 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
 
     @Override
     public Visit visit(Brake brake) throws IOException {
-        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/");
+        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/", buffers, brake);
     }
 
-    private record Keys(S3Calls s3, String prefix) implements Visit {
+    private record Keys(S3Calls s3, String prefix, UploadBuffers buffers, Brake brake) implements Visit {
 
         @Override
         public List<Entry> entries() throws IOException {
@@ -76,7 +81,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
 
         @Override
         public Upload write(String name) {
-            return new Multipart(s3, prefix + name);
+            return new Multipart(s3, prefix + name, buffers, brake);
         }
 
         @Override
@@ -114,9 +119,9 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
 
         private ByteArrayInputStream part() throws IOException {
             if (part.available() == 0 && !isLast) {
-                var bytes = s3.range(key, fetched, PART_BYTES);
+                var bytes = s3.range(key, fetched, RANGE_BYTES);
                 fetched += bytes.length;
-                isLast = bytes.length < PART_BYTES;
+                isLast = bytes.length != RANGE_BYTES;
                 part = new ByteArrayInputStream(bytes);
             }
             return part;
@@ -129,13 +134,17 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
 
         private final S3Calls s3;
         private final String key;
-        private final byte[] part = new byte[PART_BYTES];
+        private final UploadBuffers buffers;
+        private final Brake brake;
         private final StringBuilder sent = new StringBuilder();
+        private byte[] part = new byte[SMALL_BYTES];
         private int count;
         private int filled;
         private Optional<String> upload = Optional.empty();
 
-        Multipart(S3Calls s3, String key) {
+        Multipart(S3Calls s3, String key, UploadBuffers buffers, Brake brake) {
+            this.buffers = buffers;
+            this.brake = brake;
             this.s3 = s3;
             this.key = key;
         }
@@ -145,11 +154,25 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
             for (var done = 0; done < length; ) {
                 if (filled == PART_BYTES) {
                     send(part);
+                    if (buffers.areWanted()) {
+                        release();
+                    }
+                } else if (filled == part.length) {
+                    var whole = buffers.take(brake);
+                    System.arraycopy(part, 0, whole, 0, filled);
+                    part = whole;
                 }
-                var taken = Math.min(length - done, PART_BYTES - filled);
+                var taken = Math.min(length - done, part.length - filled);
                 System.arraycopy(bytes, offset + done, part, filled, taken);
                 filled += taken;
                 done += taken;
+            }
+        }
+
+        private void release() {
+            if (part.length == PART_BYTES) {
+                part = new byte[SMALL_BYTES];
+                buffers.giveBack();
             }
         }
 
@@ -165,7 +188,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
                             key,
                             Map.of("partNumber", Integer.toString(count), "uploadId", upload.orElseThrow()),
                             bytes)
-                    .firstHeader("ETag")
+                    .header("ETag")
                     .orElseThrow(() -> new IOException("it took a part and gave no ETag"));
             sent.append("<Part><PartNumber>" + count + "</PartNumber><ETag>"
                     + tag.replace("&", "&amp;").replace("<", "&lt;") + "</ETag></Part>");
@@ -215,6 +238,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
         /// After giving way this fails too, and the next upload does it.
         @Override
         public void close() {
+            release();
             try {
                 if (upload.isPresent()) {
                     s3.send(HttpMethod.DELETE, key, Map.of("uploadId", upload.get()), new byte[0]);

@@ -20,7 +20,7 @@ import java.util.Optional;
 /// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
 public record FolderShelf(Path root, String cluster) implements Shelf {
     private static final String PART = ".part";
-    private static final long BETWEEN_LOOKS = 16L << 20;
+    private static final long BETWEEN_LOOKS = 8L << 20;
 
     @Override
     public String name() {
@@ -119,6 +119,8 @@ public record FolderShelf(Path root, String cluster) implements Shelf {
             if (file.position() >= lookAt) {
                 lookAt = file.position() + BETWEEN_LOOKS;
                 needRoom();
+                // Otherwise the last sync would have gigabytes to write, and pass for a hang.
+                file.force(false);
             }
             var left = ByteBuffer.wrap(bytes, offset, length);
             while (left.hasRemaining()) {

@@ -1,6 +1,7 @@
 package dev.quorate.backup;
 
 import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.net.URI;
 
@@ -13,9 +14,9 @@ public record S3Bucket(
         String name,
         String prefix,
         String region,
-        String keyId,
-        Reader<String> secret,
-        Reader<Network> network) {
+        S3Credentials credentials,
+        Reader<Network> network,
+        Clock clock) {
 
     /// Reads at each use what may change while the bot runs.
     public interface Reader<T> {

@@ -1,73 +1,36 @@
 package dev.quorate.backup;
 
 import com.github.davidmoten.aws.lw.client.Client;
+import com.github.davidmoten.aws.lw.client.Credentials;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.Response;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
-import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Brake;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
 import java.net.URI;
-import java.net.URL;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
-import java.util.Locale;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
-/// Requests to one bucket. The library signs them. Java's client carries them, because the library's own knows no
-/// deadline for writing, and not the bot's proxy and authorities.
+/// Requests to one bucket. The library only signs them, because its own client knows no deadline for writing, and not
+/// the bot's proxy and authorities.
 final class S3Calls implements AutoCloseable {
-    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
-    private static final Duration SHORT = Duration.ofSeconds(20);
-    private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Duration POLL = Duration.ofMillis(200);
-    private static final int TRIES = 3;
-    private static final int LONGEST_CODE = 60;
-    private static final int NOT_FOUND = 404;
     private static final int BEYOND_THE_END = 416;
-    private static final int SERVER_ERROR = 500;
-    private static final Set<String> SET_BY_JAVA = Set.of("host", "content-length");
+    private static final Set<String> STALE_KEY =
+            Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId");
 
     private final S3Bucket bucket;
-    private final Brake brake;
-    private final Network network;
-    private final Client signer;
-    private final HttpClient http;
+    private final HttpCalls http;
 
     S3Calls(S3Bucket bucket, Brake brake) throws IOException {
         this.bucket = bucket;
-        this.brake = brake;
-        network = bucket.network().read();
-        signer = Client.s3()
-                .region(bucket.region())
-                .accessKey(bucket.keyId())
-                .secretKey(bucket.secret().read())
-                .baseUrlFactory((_, _) -> bucket.server() + "/")
-                .httpClient((url, method, headers, body, _, millis) -> carry(url, method, headers, body, millis))
-                .retryCondition(_ -> false)
-                .retryException(_ -> false)
-                .build();
-        http = network.client()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TO_CONNECT)
-                .build();
+        http = new HttpCalls(bucket.network().read(), bucket.clock(), brake);
     }
 
     /// Returns the text of a child; empty if there is none.
@@ -78,146 +41,102 @@ final class S3Calls implements AutoCloseable {
                 .orElse("");
     }
 
-    Response send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
-        var request = request(key)
-                .method(method)
-                .readTimeout((body.length > 0 ? LONG : SHORT).toMillis(), TimeUnit.MILLISECONDS);
-        query.forEach(request::query);
-        var response = answer(body.length > 0 ? request.requestBody(body) : request);
-        if (!response.isOk() && !(method == HttpMethod.DELETE && response.statusCode() == NOT_FOUND)) {
-            throw refusal(response);
+    AwsAnswer send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
+        // A bucket with Object Lock takes no data without this header.
+        var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5(body)) : Map.<String, String>of();
+        var answer = answer(() -> signed(method, key, query, headers, body));
+        if (!answer.isOk() && !(method == HttpMethod.DELETE && answer.isNotFound())) {
+            throw refusal(answer);
         }
-        return response;
+        return answer;
     }
 
-    /// S3 may report a failure in the body of a success.
     XmlElement xml(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
-        var response = send(method, key, query, body);
-        return parsed(response).filter(xml -> !xml.name().equals("Error")).orElseThrow(() -> refusal(response));
+        // A proxy's login page must pass neither for an empty bucket nor for a finished upload.
+        return send(method, key, query, body)
+                .xml()
+                .filter(xml -> !xml.name().equalsIgnoreCase("html"))
+                .orElseThrow(() -> new IOException(bucket.server() + " does not answer as S3 does. Check `url`"));
     }
 
     /// Returns fewer bytes at the end of the object.
     byte[] range(String key, long from, int length) throws IOException {
-        var response = answer(request(key)
-                .header("Range", "bytes=" + from + "-" + (from + length - 1))
-                .readTimeout(LONG.toMillis(), TimeUnit.MILLISECONDS));
-        if (response.statusCode() == BEYOND_THE_END) {
+        var range = Map.of("Range", "bytes=" + from + "-" + (from + length - 1));
+        var answer = answer(() -> signed(HttpMethod.GET, key, Map.of(), range, new byte[0]));
+        if (answer.status() == BEYOND_THE_END) {
             return new byte[0];
         }
-        if (response.statusCode() == NOT_FOUND
-                && parsed(response)
-                        .filter(xml -> text(xml, "Code").equals("NoSuchBucket"))
-                        .isEmpty()) {
-            throw new NoSuchFileException(key);
+        if (!answer.isOk()) {
+            throw answer.isNotFound() ? new NoSuchFileException(key) : refusal(answer);
         }
-        if (!response.isOk()) {
-            throw refusal(response);
-        }
-        return response.content();
-    }
-
-    private Request request(String key) {
-        return key.isEmpty() ? signer.path(bucket.name()) : signer.path(bucket.name(), key);
+        return answer.body();
     }
 
     /// Repeating is safe: at worst it leaves an empty upload, which the next one removes.
-    private Response answer(Request request) throws IOException {
-        for (var tries = 1; ; tries++) {
-            try {
-                var response = request.response();
-                if (response.statusCode() < SERVER_ERROR || tries == TRIES) {
-                    return response;
-                }
-            } catch (UncheckedIOException e) {
-                var cause = Objects.requireNonNull(e.getCause());
-                if (tries == TRIES || cause instanceof Brake.GaveWay || cause instanceof HttpTimeoutException) {
-                    throw cause;
-                }
-            }
+    private AwsAnswer answer(S3Bucket.Reader<HttpCalls.Request> request) throws IOException {
+        var answer = http.send(request);
+        if (!STALE_KEY.contains(answer.code())) {
+            return answer;
         }
+        bucket.credentials().forget();
+        return http.send(request);
     }
 
-    private ResponseInputStream carry(
-            URL url, String method, Map<String, String> headers, byte @Nullable [] body, int millis)
+    private HttpCalls.Request signed(
+            HttpMethod method, String object, Map<String, String> query, Map<String, String> headers, byte[] body)
             throws IOException {
-        brake.check();
-        var request = network.request(URI.create(url.toString()))
-                .method(
-                        method,
-                        body == null
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofByteArray(body));
-        headers.forEach((name, value) -> {
-            if (!SET_BY_JAVA.contains(name.toLowerCase(Locale.ROOT))) {
-                request.header(name, value);
-            }
-        });
-        var response = awaited(
-                http.sendAsync(
-                        request.build(),
-                        HttpResponse.BodyHandlers.limiting(
-                                HttpResponse.BodyHandlers.ofByteArray(), BucketShelf.PART_BYTES)),
-                Duration.ofMillis(millis));
-        var content = new ByteArrayInputStream(response.body());
-        return new ResponseInputStream(
-                content, response.statusCode(), response.headers().map(), content);
+        var key = bucket.credentials().current(http, bucket.clock());
+        var signed = new ArrayList<HttpCalls.Request>();
+        var signer = Client.s3()
+                .region(bucket.region())
+                .credentials(
+                        key.token().isEmpty()
+                                ? Credentials.of(key.id(), key.secret())
+                                : Credentials.of(key.id(), key.secret(), key.token()))
+                .baseUrlFactory((_, _) -> bucket.server() + "/")
+                .httpClient((url, verb, all, _, _, _) -> {
+                    signed.add(new HttpCalls.Request(
+                            verb, URI.create(url.toString()), all, body, List.of(key.token(), key.secret())));
+                    return new ResponseInputStream(() -> {}, 200, Map.of(), InputStream.nullInputStream());
+                })
+                .build();
+        var request =
+                (object.isEmpty() ? signer.path(bucket.name()) : signer.path(bucket.name(), object)).method(method);
+        query.forEach(request::query);
+        headers.forEach(request::header);
+        var _ = (body.length > 0 ? request.requestBody(body) : request).response();
+        return signed.getFirst();
     }
 
-    private HttpResponse<byte[]> awaited(Future<HttpResponse<byte[]>> coming, Duration within) throws IOException {
+    private static String md5(byte[] body) {
         try {
-            for (var waited = Duration.ZERO; waited.compareTo(within) < 0; waited = waited.plus(POLL)) {
-                try {
-                    return coming.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
-                } catch (TimeoutException _) {
-                    brake.check();
-                }
-            }
-            throw new HttpTimeoutException(bucket.server() + " did not answer within " + within.toSeconds() + " s");
-        } catch (ExecutionException e) {
-            var cause = Objects.requireNonNullElse(e.getCause(), e);
-            var why = bucket.server() + " gives no answer ("
-                    + Objects.requireNonNullElse(cause.getMessage(), "no connection") + ")";
-            throw cause instanceof HttpTimeoutException ? new HttpTimeoutException(why) : new IOException(why, e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new Brake.GaveWay("I am shutting down");
-        } finally {
-            coming.cancel(true);
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(body));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no MD5", e);
         }
     }
 
-    /// Quotes only the error's code. The rest may repeat the request with its signature.
-    private IOException refusal(Response response) {
-        var code = parsed(response)
-                .map(xml -> text(xml, "Code"))
-                .filter(word -> word.length() <= LONGEST_CODE && word.chars().allMatch(Character::isLetterOrDigit))
-                .orElse("");
-        return new IOException(
-                (bucket.server() + " answers HTTP " + response.statusCode() + " " + code).strip() + advice(code));
-    }
-
-    private String advice(String code) {
-        return switch (code) {
-            case "SignatureDoesNotMatch" -> ". Check the secret in `secret-key-file`";
-            case "InvalidAccessKeyId" -> ". Check `access-key-id`";
-            case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
-                ". Check that `url` and `region` (now " + bucket.region() + ") name the bucket's region";
-            case "NoSuchBucket" -> ". Create the bucket " + bucket.name() + ", or correct `url`";
-            case "RequestTimeTooSkewed" -> ". Check the clock of my machine";
-            default -> "";
-        };
-    }
-
-    private static Optional<XmlElement> parsed(Response response) {
-        try {
-            return Optional.of(XmlElement.parse(response.contentUtf8().strip()));
-        } catch (XmlParseException | UncheckedIOException _) {
-            return Optional.empty();
-        }
+    private IOException refusal(AwsAnswer answer) throws IOException {
+        return answer.refusal(
+                switch (answer.code()) {
+                    case "SignatureDoesNotMatch" ->
+                        "Check the secret from " + bucket.credentials().origin();
+                    case "InvalidAccessKeyId" ->
+                        "Check the key id from " + bucket.credentials().origin()
+                                + ". A temporary key also needs its session token";
+                    case "ExpiredToken" ->
+                        "Renew the credentials from " + bucket.credentials().origin();
+                    case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
+                        "Check that `url` and `region` (now " + bucket.region() + ") name the bucket's region";
+                    case "NoSuchBucket" -> "Create the bucket " + bucket.name() + ", or correct `url`";
+                    case "RequestTimeTooSkewed" -> "Check the clock of my machine";
+                    default -> "";
+                });
     }
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

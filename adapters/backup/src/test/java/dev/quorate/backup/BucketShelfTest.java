@@ -7,6 +7,7 @@ import com.github.davidmoten.aws.lw.client.HttpMethod;
 import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Brake;
+import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +57,15 @@ final class BucketShelfTest extends PlaceContract {
     }
 
     private static S3Bucket bucket(String name, String secret) {
-        return new S3Bucket(address, name, "etcd/", "us-east-1", "test", () -> secret, Network::ofJava);
+        return new S3Bucket(
+                address,
+                name,
+                "etcd/",
+                "us-east-1",
+                new S3Credentials(
+                        () -> new CredentialSource.Stored("the test", () -> new AccessKey("test", secret, ""))),
+                Network::ofJava,
+                new SettableClock(Fixtures.NOON));
     }
 
     private String cluster() {
@@ -65,15 +74,16 @@ final class BucketShelfTest extends PlaceContract {
 
     @Override
     Shelf shelf() {
-        return new BucketShelf(bucket("backups", "secret-of-the-test"), cluster());
+        return new BucketShelf(bucket("backups", "secret-of-the-test"), cluster(), new UploadBuffers());
     }
 
     @Test
     void a_wrong_key_is_named_by_its_code() throws Exception {
-        var wrong = new EncryptedPlace(new BucketShelf(bucket("backups", "another"), "prod"), place().keys());
+        var wrong = new EncryptedPlace(
+                new BucketShelf(bucket("backups", "another"), "prod", new UploadBuffers()), place().keys());
 
         assertThatThrownBy(wrong::tryOut)
-                .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret in `secret-key-file`");
+                .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");
     }
 
     @Test

@@ -2,13 +2,17 @@ package dev.quorate.core.backup;
 
 import dev.quorate.core.cluster.Snapshot;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Which scheduled snapshots stay: the `last` ones, and the newest of each of so many hours, days, weeks, months and
 /// years. Only periods with a snapshot count, so nothing expires while none is taken. Periods are in UTC, and a week
@@ -35,14 +39,45 @@ public record KeepPolicy(int last, int hourly, int daily, int weekly, int monthl
         return newestFirst.stream().filter(kept::contains).toList();
     }
 
-    private List<Tier> tiers() {
-        return List.of(
-                new Tier(hourly, at -> at.truncatedTo(ChronoUnit.HOURS)),
-                new Tier(daily, OffsetDateTime::toLocalDate),
-                new Tier(weekly, at -> at.toLocalDate().with(DayOfWeek.MONDAY)),
-                new Tier(monthly, YearMonth::from),
-                new Tier(yearly, OffsetDateTime::getYear));
+    /// The most snapshots that `select` returns.
+    public int most() {
+        return last + hourly + daily + weekly + monthly + yearly;
     }
 
-    private record Tier(int count, Function<OffsetDateTime, Object> period) {}
+    /// How old the oldest snapshot gets before it expires, if one is taken `every` so often.
+    public Duration reach(Duration every) {
+        var reach = every.multipliedBy(last);
+        for (var tier : tiers()) {
+            if (tier.count() > 0) {
+                // The present period takes a place, and of the oldest only the end is kept.
+                var step = Collections.max(List.of(every, tier.unit().getDuration()));
+                reach = Collections.max(
+                        List.of(reach, step.multipliedBy(tier.count() - 1L).plus(every)));
+            }
+        }
+        return reach;
+    }
+
+    /// Returns `the last 4, 7 daily, 4 weekly`.
+    public String words() {
+        return Stream.concat(
+                        Stream.of("the last " + last).filter(_ -> last > 0),
+                        tiers().stream().filter(tier -> tier.count() > 0).map(tier -> tier.count() + " " + tier.word()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private List<Tier> tiers() {
+        return List.of(
+                new Tier(hourly, "hourly", ChronoUnit.HOURS, at -> at.truncatedTo(ChronoUnit.HOURS)),
+                new Tier(daily, "daily", ChronoUnit.DAYS, OffsetDateTime::toLocalDate),
+                new Tier(
+                        weekly,
+                        "weekly",
+                        ChronoUnit.WEEKS,
+                        at -> at.toLocalDate().with(DayOfWeek.MONDAY)),
+                new Tier(monthly, "monthly", ChronoUnit.MONTHS, YearMonth::from),
+                new Tier(yearly, "yearly", ChronoUnit.YEARS, OffsetDateTime::getYear));
+    }
+
+    private record Tier(int count, String word, ChronoUnit unit, Function<OffsetDateTime, Object> period) {}
 }

@@ -1,13 +1,18 @@
 package dev.quorate.deploy.backup;
 
+import dev.quorate.backup.AccessKey;
 import dev.quorate.backup.AgeKeys;
+import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.backup.BucketShelf;
+import dev.quorate.backup.CredentialSource;
 import dev.quorate.backup.EncryptedPlace;
 import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.backup.FolderShelf;
 import dev.quorate.backup.ProgramDrill;
 import dev.quorate.backup.S3Bucket;
+import dev.quorate.backup.S3Credentials;
 import dev.quorate.backup.Shelf;
+import dev.quorate.backup.UploadBuffers;
 import dev.quorate.core.backup.Backups;
 import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.network.Network;
@@ -23,7 +28,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
-public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
+public record BackupWiring(Path store, ClusterSettings cluster, Clock clock, UploadBuffers buffers) {
+
+    /// For work that uploads no snapshot.
+    public BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
+        this(store, cluster, clock, new UploadBuffers());
+    }
 
     public static Path folderOf(Path store, ClusterSettings cluster) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
@@ -79,10 +89,26 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
                                 s3.bucket(),
                                 s3.prefix(),
                                 s3.region(),
-                                s3.keyId(),
-                                () -> s3.secret().as(BackupWiring::notEmpty),
-                                () -> Network.of(System.getenv(), s3.caFile())),
-                        name);
+                                new S3Credentials(() -> source(s3)),
+                                () -> Network.of(
+                                        System.getenv(),
+                                        s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
+                                clock),
+                        name,
+                        buffers);
+        };
+    }
+
+    private static CredentialSource source(SnapshotSettings.S3 s3) throws IOException {
+        return switch (s3.login()) {
+            case SnapshotSettings.Key(var id, var secret, var token) ->
+                new CredentialSource.Stored(
+                        "`access-key-id` and `secret-key-file`",
+                        () -> new AccessKey(
+                                id,
+                                secret.as(BackupWiring::notEmpty),
+                                token.isPresent() ? token.get().as(BackupWiring::notEmpty) : ""));
+            case SnapshotSettings.Provided(var by) -> new AwsEnvironment(System.getenv()).source(by, s3.region());
         };
     }
 

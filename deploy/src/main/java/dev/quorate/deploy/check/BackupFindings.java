@@ -1,10 +1,13 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.backup.BucketShelf;
 import dev.quorate.backup.EncryptedPlace;
 import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.core.backup.Causes;
+import dev.quorate.core.backup.Schedule;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.command.Durations;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.port.Brake;
 import dev.quorate.deploy.backup.BackupWiring;
@@ -21,6 +24,8 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
     List<CheckLine> findings() throws InterruptedException {
         var findings = new ArrayList<CheckLine>();
         if (wiring.cluster().snapshots().isPresent()) {
+            findings.add(
+                    CheckLine.ok(about(words(wiring.cluster().snapshots().get().schedule()))));
             drill().ifPresent(findings::add);
             try {
                 var place = wiring.secondPlace();
@@ -32,6 +37,13 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
             }
         }
         return findings;
+    }
+
+    private static String words(Schedule schedule) {
+        var reach = schedule.keep().reach(schedule.every());
+        return "one every " + Durations.words(schedule.every()) + "; I keep "
+                + schedule.keep().words() + ", reaching back up to "
+                + Durations.words(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
     }
 
     /// Says nothing if no member answers, which has a line of its own.
@@ -61,6 +73,9 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
             var copies = place.list(Brake.NEVER).size();
             var works = about(place.name() + " can be written and read, and holds " + copies
                     + (copies == 1 ? " snapshot" : " snapshots")
+                    + (place.shelf() instanceof BucketShelf s3
+                            ? "; credentials from " + s3.bucket().credentials().origin()
+                            : "")
                     + (place.canOpen() ? "" : "; a restore from there needs `key-file`"));
             return place.tryOut()
                     .map(why -> CheckLine.warn(

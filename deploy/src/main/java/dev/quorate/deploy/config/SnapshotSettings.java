@@ -1,5 +1,6 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.core.backup.Schedule;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.net.URI;
@@ -25,20 +26,22 @@ public record SnapshotSettings(Schedule schedule, List<Path> programs, Optional<
     public record Folder(Path path) implements Target {}
 
     /// `prefix` is empty, or ends with a slash.
-    public record S3(
-            URI server,
-            String bucket,
-            String prefix,
-            String region,
-            String keyId,
-            SecretFile secret,
-            Optional<Path> caFile)
+    public record S3(URI server, String bucket, String prefix, String region, Login login, Optional<Path> caFile)
             implements Target {}
+
+    public sealed interface Login {}
+
+    public record Key(String id, SecretFile secret, Optional<SecretFile> token) implements Login {}
+
+    public record Provided(AwsEnvironment.Choice by) implements Login {}
 
     public List<SecretFile> secrets() {
         return copyTo.stream()
                 .flatMap(to -> Stream.concat(
-                        to.keyFile().stream(), to.target() instanceof S3 s3 ? Stream.of(s3.secret()) : Stream.empty()))
+                        to.keyFile().stream(),
+                        to.target() instanceof S3 s3 && s3.login() instanceof Key key
+                                ? Stream.concat(Stream.of(key.secret()), key.token().stream())
+                                : Stream.empty()))
                 .toList();
     }
 }

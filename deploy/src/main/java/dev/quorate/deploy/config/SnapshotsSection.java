@@ -1,8 +1,11 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.backup.AgeKeys;
+import dev.quorate.backup.AwsEnvironment;
+import dev.quorate.core.backup.KeepPolicy;
 import dev.quorate.core.backup.Schedule;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
 import java.net.URI;
@@ -13,12 +16,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads a cluster's `snapshots`.
 final class SnapshotsSection {
     private static final List<String> KEYS = List.of("every", "keep", "drill-with", "copy-to");
     private static final List<String> OF_COPY = List.of("folder", "s3", "key-file", "recipients");
-    private static final List<String> OF_S3 = List.of("url", "region", "access-key-id", "secret-key-file", "ca-file");
+    private static final List<String> OF_S3 = List.of(
+            "url", "region", "access-key-id", "secret-key-file", "session-token-file", "credentials", "ca-file");
+    private static final List<String> TIERS = List.of("last", "hourly", "daily", "weekly", "monthly", "yearly");
+    private static final Pattern AWS_HOST =
+            Pattern.compile("[/.]([a-z]{2}(?:-[a-z]+){1,2}-\\d)(?:\\.vpce)?\\.amazonaws\\.com");
     private static final Duration SHORTEST = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofDays(7);
     private static final int USUALLY_KEPT = 28;
@@ -30,12 +38,29 @@ final class SnapshotsSection {
 
     static SnapshotSettings read(YamlField field) {
         var section = field.section(KEYS);
-        var keep = section.read("keep", at -> at.number(1, MOST_KEPT), USUALLY_KEPT);
+        var keep = section.read("keep", SnapshotsSection::keep, KeepPolicy.last(USUALLY_KEPT));
         var programs = section.read("drill-with", SnapshotsSection::folders, List.<Path>of());
         var copyTo = section.read("copy-to", at -> Optional.of(copyTo(at)), Optional.<SnapshotSettings.CopyTo>empty());
         var every =
-                section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m or 6h, from 5s to 168h");
+                section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
         return new SnapshotSettings(new Schedule(every, keep), programs, copyTo);
+    }
+
+    private static KeepPolicy keep(YamlField field) {
+        if (!field.isSection()) {
+            return KeepPolicy.last(field.number(1, MOST_KEPT));
+        }
+        var section = field.section(TIERS);
+        var counts = TIERS.stream()
+                .mapToInt(tier ->
+                        section.find(tier).map(at -> at.number(0, MOST_KEPT)).orElse(0))
+                .toArray();
+        var keep = new KeepPolicy(counts[0], counts[1], counts[2], counts[3], counts[4], counts[5]);
+        if (keep.most() < 1 || keep.most() > MOST_KEPT) {
+            throw section.lacks("the tiers add up to " + keep.most() + "; keep 1 to " + MOST_KEPT
+                    + " snapshots, as in {hourly: 24, daily: 7, weekly: 4}");
+        }
+        return keep;
     }
 
     private static List<Path> folders(YamlField field) {
@@ -93,7 +118,16 @@ final class SnapshotsSection {
     private static SnapshotSettings.S3 s3(YamlField field) {
         var section = field.section(OF_S3);
         var at = section.need("url", URL);
-        var url = URI.create(at.url("https", "http"));
+        var login = login(section);
+        var environment = new AwsEnvironment(System.getenv());
+        var isShort = at.text(URL).startsWith("s3://");
+        // A bucket with its own address and key may have nothing to do with the machine's AWS account.
+        var region = section.find("region")
+                .map(named -> word(named, "eu-central-1"))
+                .or(() -> AWS_HOST.matcher(at.text(URL)).results().findFirst().map(host -> host.group(1)))
+                .or(() -> environment.region().filter(_ -> isShort || login instanceof SnapshotSettings.Provided))
+                .orElse("us-east-1");
+        var url = isShort ? expanded(at, environment, region) : URI.create(at.url("https", "http"));
         var path = BUCKET_PATH.matcher(url.getRawPath());
         if (!path.matches() || url.getRawQuery() != null) {
             throw at.wrong("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
@@ -104,10 +138,46 @@ final class SnapshotsSection {
                 URI.create(url.getScheme() + "://" + url.getHost() + (isUsualPort ? "" : ":" + url.getPort())),
                 path.group(1),
                 path.group(2).isEmpty() ? "" : path.group(2).substring(1) + "/",
-                section.read("region", region -> word(region, "eu-central-1"), "us-east-1"),
+                region,
+                login,
+                section.find("ca-file").map(file -> SecretFile.plain(file, "company-ca.pem")));
+    }
+
+    private static URI expanded(YamlField field, AwsEnvironment environment, String region) {
+        var path = field.text(URL).substring("s3:/".length());
+        if (!BUCKET_PATH.matcher(path).matches()) {
+            throw field.wrong("not the address of a bucket; write s3://BUCKET/PREFIX");
+        }
+        try {
+            return environment.endpoint("s3", region).resolve(path);
+        } catch (IOException e) {
+            throw field.wrong(e.getMessage() + "; correct it, or write " + URL);
+        }
+    }
+
+    private static SnapshotSettings.Login login(Section section) {
+        var chosen = section.find("credentials");
+        if (Stream.of("access-key-id", "secret-key-file", "session-token-file")
+                .allMatch(key -> section.find(key).isEmpty())) {
+            return new SnapshotSettings.Provided(
+                    chosen.map(SnapshotsSection::choice).orElse(AwsEnvironment.Choice.ENVIRONMENT));
+        }
+        if (chosen.isPresent()) {
+            throw chosen.get()
+                    .wrong("a key is named too; write either credentials, or access-key-id and secret-key-file");
+        }
+        return new SnapshotSettings.Key(
                 word(section.need("access-key-id", "AKIA..."), "AKIA..."),
                 section.secret("secret-key-file", "s3-secret"),
-                section.find("ca-file").map(file -> SecretFile.plain(file, "company-ca.pem")));
+                section.find("session-token-file").map(file -> SecretFile.at(file, "s3-token")));
+    }
+
+    private static AwsEnvironment.Choice choice(YamlField field) {
+        var wanted = "environment, web-identity, container or instance-role";
+        return Stream.of(AwsEnvironment.Choice.values())
+                .filter(choice -> choice.word().equalsIgnoreCase(field.text(wanted)))
+                .findFirst()
+                .orElseThrow(() -> field.wrong("not a source of credentials; write " + wanted));
     }
 
     /// It goes into a header.

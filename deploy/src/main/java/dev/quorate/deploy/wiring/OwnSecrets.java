@@ -1,5 +1,6 @@
 package dev.quorate.deploy.wiring;
 
+import dev.quorate.backup.AwsEnvironment;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.Store;
@@ -15,7 +16,10 @@ final class OwnSecrets {
 
     /// Returns the files' current contents. Skips an unreadable file; the code that needs it reports the error.
     static List<String> of(Configuration configuration) {
-        return files(configuration).stream().flatMap(OwnSecrets::read).toList();
+        return Stream.concat(
+                        files(configuration).stream().flatMap(OwnSecrets::read),
+                        new AwsEnvironment(System.getenv()).secrets().stream())
+                .toList();
     }
 
     private static List<SecretFile> files(Configuration configuration) {

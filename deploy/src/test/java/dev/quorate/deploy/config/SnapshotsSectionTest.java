@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.backup.KeepPolicy;
 import dev.quorate.core.backup.Schedule;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,12 +31,31 @@ final class SnapshotsSectionTest {
                 .contains(new Schedule(Duration.ofHours(6), 4));
     }
 
+    @Test
+    void tiers_stand_in_place_of_the_number() {
+        var file = ConfigurationFolder.in(temporary)
+                .write(with("{every: 1h30m, keep: {hourly: 24, daily: 7, weekly: 4}}")
+                        + "defaults: {snapshots: {keep: 9}}\n");
+        assertThat(ConfigurationFile.read(file)
+                        .clusters()
+                        .getFirst()
+                        .snapshots()
+                        .map(SnapshotSettings::schedule))
+                .contains(new Schedule(Duration.ofMinutes(90), new KeepPolicy(0, 24, 7, 4, 0, 0)));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "{keep: 4} | every",
-                "{every: 1s} | from 5s to 168h",
+                "{every: 1s} | from 5s to 7d",
+                "{every: 1M} | minutes or months",
+                "{every: 1d, keep: {daily: 0}} | add up to 0",
+                "{every: 1d, keep: {daily: 400, hourly: 101}} | add up to 501",
+                "{every: 1d, keep: {dayly: 7}} | unknown key",
+                "{every: 1d, copy-to: {key-file: bot.key, s3: {url: s3://b, credentials: iam}}} | not a source",
+                "{every: 1d, copy-to: {key-file: bot.key, s3: {url: s3://b, access-key-id: A}}} | secret-key-file",
                 "{every: 6h, keep: 0} | keep",
                 "{every: 6h, drill-with: [absent]} | there is no folder",
                 "{every: 6h, copy-to: {folder: /mnt}} | always encrypted",

@@ -1,0 +1,25 @@
+package dev.quorate.backup;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/// What signs a request to S3. `token` is the session token of a temporary key, or empty.
+public record AccessKey(String id, String secret, String token, Optional<Instant> expires) {
+
+    public AccessKey(String id, String secret, String token) {
+        this(id, secret, token, Optional.empty());
+    }
+
+    AccessKey checked(String origin) throws IOException {
+        if (id.isEmpty() || secret.isEmpty() || !HttpCalls.fitsHeader(id + token)) {
+            throw new IOException("the credentials from " + origin + " are incomplete or malformed");
+        }
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return "an access key";
+    }
+}

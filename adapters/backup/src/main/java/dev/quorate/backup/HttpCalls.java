@@ -1,0 +1,231 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Carries the requests of one visit, one at a time, and repeats them after a pause. It checks the brake several times
+/// a second, and follows no redirect.
+final class HttpCalls implements AutoCloseable {
+    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+    /// Some servers say nothing while they join the parts of an upload.
+    private static final Duration TO_JOIN = Duration.ofMinutes(5);
+
+    /// A server that trickles is never silent.
+    private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
+
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final long FIRST_PAUSE_MILLIS = 500;
+    private static final long LONGEST_PAUSE_MILLIS = 20_000;
+    private static final int TRIES_WHEN_BUSY = 8;
+    private static final int TRIES_WITHOUT_ANSWER = 3;
+    private static final Set<String> SET_BY_JAVA = Set.of("host", "content-length");
+
+    /// `secrets` are taken out of whatever the server says.
+    @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
+    record Request(String method, URI url, Map<String, String> headers, byte[] body, List<String> secrets) {
+        Duration silence() {
+            return method.equals("POST") && String.valueOf(url.getRawQuery()).startsWith("uploadId=")
+                    ? TO_JOIN
+                    : SILENCE;
+        }
+
+        String server() {
+            return url.getScheme() + "://" + url.getRawAuthority();
+        }
+
+        @Override
+        public String toString() {
+            return method + " " + server();
+        }
+    }
+
+    private final Network network;
+    private final Clock clock;
+    private final Brake brake;
+    private final boolean isDirect;
+    private final HttpClient http;
+    private volatile Duration lastByte = Duration.ZERO;
+
+    HttpCalls(Network network, Clock clock, Brake brake) {
+        this(network, clock, brake, false);
+    }
+
+    private HttpCalls(Network network, Clock clock, Brake brake, boolean isDirect) {
+        this.network = network;
+        this.clock = clock;
+        this.brake = brake;
+        this.isDirect = isDirect;
+        http = network.client()
+                .proxy(isDirect ? HttpClient.Builder.NO_PROXY : network.selector())
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TO_CONNECT)
+                .build();
+    }
+
+    /// For a metadata service. A proxy would see the key, or fetch that of its own machine.
+    HttpCalls direct() {
+        return new HttpCalls(network, clock, brake, true);
+    }
+
+    static boolean fitsHeader(String value) {
+        return value.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
+    }
+
+    /// Makes the request anew for each try, so that its key and signature are fresh.
+    AwsAnswer send(S3Bucket.Reader<Request> maker) throws IOException {
+        try {
+            var unanswered = 0;
+            for (var tries = 1; ; tries++) {
+                brake.check();
+                var request = maker.read();
+                var askedSeconds = 0L;
+                try {
+                    var answer = once(request);
+                    if (!answer.isTransient() || tries >= TRIES_WHEN_BUSY) {
+                        return answer;
+                    }
+                    askedSeconds = answer.header("Retry-After")
+                            .filter(text -> text.matches("\\d{1,6}"))
+                            .map(Long::parseLong)
+                            .orElse(0L);
+                } catch (ExecutionException e) {
+                    var cause = Objects.requireNonNullElse(e.getCause(), e);
+                    if (++unanswered == TRIES_WITHOUT_ANSWER || cause instanceof HttpTimeoutException) {
+                        throw new IOException(
+                                request.server() + " gives no answer ("
+                                        + Objects.requireNonNullElse(cause.getMessage(), "no connection") + ")",
+                                e);
+                    }
+                }
+                pause(tries, askedSeconds);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Brake.GaveWay("I am shutting down");
+        }
+    }
+
+    private void pause(int tries, long askedSeconds) throws IOException, InterruptedException {
+        var most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << (tries - 1));
+        var millis = Math.clamp(
+                askedSeconds * 1000, ThreadLocalRandom.current().nextLong(most / 2, most), LONGEST_PAUSE_MILLIS);
+        for (var left = millis; left > 0; left -= POLL.toMillis()) {
+            brake.check();
+            clock.pause(Duration.ofMillis(Math.min(left, POLL.toMillis())));
+        }
+    }
+
+    private AwsAnswer once(Request request) throws IOException, ExecutionException, InterruptedException {
+        var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.request(request.url()))
+                .method(request.method(), publisher(request.body()));
+        for (var header : request.headers().entrySet()) {
+            // Java's own complaint would quote the value.
+            if (!fitsHeader(header.getValue())) {
+                throw new IOException("the value for the header " + header.getKey() + " is not one line of ASCII");
+            }
+            if (!SET_BY_JAVA.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+                built.header(header.getKey(), header.getValue());
+            }
+        }
+        lastByte = clock.elapsed();
+        var response = awaited(
+                request,
+                http.sendAsync(
+                        built.build(), HttpResponse.BodyHandlers.limiting(this::subscriber, BucketShelf.PART_BYTES)));
+        return new AwsAnswer(request, response.statusCode(), response.headers(), response.body());
+    }
+
+    private HttpRequest.BodyPublisher publisher(byte[] body) {
+        return body.length == 0
+                ? HttpRequest.BodyPublishers.noBody()
+                : HttpRequest.BodyPublishers.fromPublisher(
+                        HttpRequest.BodyPublishers.ofInputStream(() -> new Outgoing(body)), body.length);
+    }
+
+    private HttpResponse.BodySubscriber<byte[]> subscriber(HttpResponse.ResponseInfo head) {
+        lastByte = clock.elapsed();
+        var body = new Incoming(
+                Math.clamp(head.headers().firstValueAsLong("Content-Length").orElse(0), 0, BucketShelf.PART_BYTES));
+        return HttpResponse.BodySubscribers.mapping(
+                HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
+                    lastByte = clock.elapsed();
+                    piece.ifPresent(body::writeBytes);
+                }),
+                _ -> body.bytes());
+    }
+
+    private <T> T awaited(Request request, Future<T> coming)
+            throws IOException, ExecutionException, InterruptedException {
+        var end = clock.elapsed().plus(LONGEST_CALL);
+        try {
+            while (true) {
+                try {
+                    return coming.get(POLL.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException _) {
+                    brake.check();
+                }
+                if (clock.elapsed().minus(lastByte).compareTo(request.silence()) > 0) {
+                    throw new HttpTimeoutException(request.server() + " did not answer for "
+                            + request.silence().toSeconds() + " s");
+                }
+                if (clock.elapsed().compareTo(end) > 0) {
+                    throw new HttpTimeoutException(request.server() + " needed more than " + LONGEST_CALL.toMinutes()
+                            + " min for one request");
+                }
+            }
+        } finally {
+            coming.cancel(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+
+    /// Java reads on only when the socket has taken the last piece.
+    private final class Outgoing extends ByteArrayInputStream {
+        Outgoing(byte[] body) {
+            super(body);
+        }
+
+        @Override
+        public synchronized int read(byte[] into, int offset, int length) {
+            lastByte = clock.elapsed();
+            return super.read(into, offset, length);
+        }
+    }
+
+    /// Saves a copy of megabytes when the length was announced.
+    private static final class Incoming extends ByteArrayOutputStream {
+        Incoming(int expected) {
+            super(expected);
+        }
+
+        synchronized byte[] bytes() {
+            return count == buf.length ? buf : toByteArray();
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.quorate.backup;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.backup.Causes;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives each request a valid key, and keeps a temporary one between visits. It has no lock, so that no visit waits
+/// for another; at worst two of them renew at once.
+public final class S3Credentials {
+    private static final Logger LOG = LoggerFactory.getLogger(S3Credentials.class);
+
+    /// EC2 has the next key ready this long before the last one expires.
+    private static final Duration EARLY = Duration.ofMinutes(5);
+
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+    private static final String ROLES = "/latest/meta-data/iam/security-credentials/";
+
+    /// The times are those of `Clock.elapsed`.
+    private record Cached(AccessKey key, Duration renewAt, Duration endsAt) {}
+
+    private final S3Bucket.Reader<CredentialSource> source;
+    private volatile Optional<Cached> cached = Optional.empty();
+
+    public S3Credentials(S3Bucket.Reader<CredentialSource> source) {
+        this.source = source;
+    }
+
+    /// Says where the key comes from.
+    public String origin() throws IOException {
+        return source.read().name();
+    }
+
+    AccessKey current(HttpCalls web, Clock clock) throws IOException {
+        var known = cached;
+        if (known.isPresent() && clock.elapsed().compareTo(known.get().renewAt()) < 0) {
+            return known.get().key();
+        }
+        try {
+            var key = fetch(source.read(), web).checked(origin());
+            cached = key.expires().map(end -> {
+                var life = Duration.between(clock.now(), end);
+                var endsAt = clock.elapsed().plus(life);
+                return new Cached(key, endsAt.minus(Collections.min(List.of(EARLY, life.dividedBy(2)))), endsAt);
+            });
+            return key;
+        } catch (Brake.GaveWay e) {
+            throw e;
+        } catch (IOException e) {
+            var again = clock.elapsed().plus(AFTER_FAILURE);
+            var old = known.filter(one -> again.compareTo(one.endsAt()) < 0).orElseThrow(() -> e);
+            LOG.warn("the key for S3 expires soon, and was not renewed: {}", Causes.clause(e));
+            cached = Optional.of(new Cached(old.key(), again, old.endsAt()));
+            return old.key();
+        }
+    }
+
+    /// The server has refused the key before its time.
+    void forget() {
+        cached = Optional.empty();
+    }
+
+    /// A missing token file must not pass for a missing object, so no NoSuchFileException leaves here.
+    private static AccessKey fetch(CredentialSource source, HttpCalls web) throws IOException {
+        try {
+            return switch (source) {
+                case CredentialSource.Stored stored -> stored.key().read();
+                case CredentialSource.WebIdentity identity -> assumeRole(identity, web);
+                case CredentialSource.Container container -> ofContainer(container, web);
+                case CredentialSource.InstanceRole(var service) -> ofInstance(service, web);
+            };
+        } catch (Brake.GaveWay e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("I got no credentials from " + source.name() + ": " + Causes.clause(e), e);
+        }
+    }
+
+    private static AccessKey assumeRole(CredentialSource.WebIdentity identity, HttpCalls web) throws IOException {
+        var token = Files.readString(identity.tokenFile()).strip();
+        var form = "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=" + encoded(identity.role())
+                + "&RoleSessionName=" + encoded(identity.session()) + "&WebIdentityToken=" + encoded(token);
+        var answer = web.send(() -> new HttpCalls.Request(
+                "POST",
+                identity.sts(),
+                Map.of("Content-Type", "application/x-www-form-urlencoded"),
+                form.getBytes(StandardCharsets.UTF_8),
+                List.of(token)));
+        var fields = answer.orThrow().xml().stream()
+                .flatMap(xml -> xml.childrenWithName("AssumeRoleWithWebIdentityResult").stream())
+                .flatMap(result -> result.childrenWithName("Credentials").stream())
+                .findFirst()
+                .orElseThrow(() -> new IOException("the answer has no key"));
+        return temporary(name -> S3Calls.text(fields, name), "SessionToken");
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static AccessKey ofContainer(CredentialSource.Container container, HttpCalls web) throws IOException {
+        var token = container.authorization().read();
+        try (var local = web.direct()) {
+            return ofJson(
+                    ask(local, "GET", container.url(), token.isEmpty() ? Map.of() : Map.of("Authorization", token)));
+        }
+    }
+
+    /// IMDSv2 only.
+    private static AccessKey ofInstance(URI service, HttpCalls web) throws IOException {
+        try (var local = web.direct()) {
+            var token = ask(
+                    local,
+                    "PUT",
+                    service.resolve("/latest/api/token"),
+                    Map.of("X-aws-ec2-metadata-token-ttl-seconds", "300"));
+            var session = Map.of("X-aws-ec2-metadata-token", token.orThrow().text());
+            var roles = ask(local, "GET", service.resolve(ROLES), session);
+            if (roles.isNotFound() || !roles.orThrow().text().matches("[\\w+=,.@-]{1,128}")) {
+                throw new IOException("this instance has no IAM role. Attach an instance profile");
+            }
+            return ofJson(ask(local, "GET", service.resolve(ROLES + roles.text()), session));
+        }
+    }
+
+    private static AwsAnswer ask(HttpCalls local, String method, URI url, Map<String, String> headers)
+            throws IOException {
+        return local.send(
+                () -> new HttpCalls.Request(method, url, headers, new byte[0], List.copyOf(headers.values())));
+    }
+
+    private static AccessKey ofJson(AwsAnswer answer) throws IOException {
+        try {
+            var json = new ObjectMapper().readTree(answer.orThrow().text());
+            return temporary(name -> json.path(name).asText(""), "Token");
+        } catch (JacksonException _) {
+            // Its message quotes the answer.
+            throw new IOException("the answer is not JSON");
+        }
+    }
+
+    private static AccessKey temporary(UnaryOperator<String> field, String token) throws IOException {
+        try {
+            return new AccessKey(
+                    field.apply("AccessKeyId"),
+                    field.apply("SecretAccessKey"),
+                    field.apply(token),
+                    Optional.of(Instant.parse(field.apply("Expiration"))));
+        } catch (DateTimeException _) {
+            throw new IOException("the answer has no key with an expiration time");
+        }
+    }
+}
