@@ -1,6 +1,7 @@
 package dev.quorate.core.backup;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -14,7 +15,13 @@ public interface SnapshotSupply {
     /// `word` is a file name or `latest`. `meanwhile` is told if this may take long.
     Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException;
 
-    sealed interface Result { // / Adds what the approver must know.
+    /// Never waits.
+    default ScheduleState state(ClusterName cluster) {
+        return ScheduleState.UNKNOWN;
+    }
+
+    sealed interface Result {
+        /// Adds what the approver must know.
         Planned on(Planned planned);
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One look at one cluster: each endpoint, each host, and the verified snapshots, newest first. All views were taken
+/// One look at one cluster: each endpoint, each host, and the snapshots on the bot's disk. All views were taken
 /// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
 /// they were requested. `before` is how far the data went in an earlier look, `lineage` what else is known of its past.
 /// `aside` holds the data that lies set aside, if it was read, and `exam` what was read to find causes.
@@ -22,7 +22,22 @@ public record ClusterState(
         Optional<Sighting> before,
         Lineage lineage,
         List<AsideCopy> aside,
-        Examination exam) {
+        Examination exam,
+        ScheduleState schedule) {
+    public ClusterState(
+            ClusterName name,
+            Instant at,
+            List<EndpointView> endpoints,
+            List<HostView> hosts,
+            List<Snapshot> snapshots,
+            Map<MemberId, DataHash> hashes,
+            Optional<Sighting> before,
+            Lineage lineage,
+            List<AsideCopy> aside,
+            Examination exam) {
+        this(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, exam, ScheduleState.UNKNOWN);
+    }
+
     public ClusterState(
             ClusterName name,
             Instant at,
@@ -61,9 +76,13 @@ public record ClusterState(
         aside = List.copyOf(aside);
     }
 
-    /// The newest verified snapshot in which no drill has found damage.
+    /// The snapshot that `latest` means, of those on the bot's disk.
     public Optional<Snapshot> snapshot() {
-        return snapshots.stream().filter(one -> !one.is(Proof.Kind.DAMAGED)).findFirst();
+        return catalog().latestOnDisk();
+    }
+
+    public SnapshotCatalog catalog() {
+        return new SnapshotCatalog(snapshots, schedule.offSite(), lineage, at);
     }
 
     /// Returns the health derived from the views, or why none can be derived.
@@ -189,20 +208,20 @@ public record ClusterState(
         var views = hosts.stream()
                 .map(old -> old.address().equals(later.address()) ? later : old)
                 .toList();
-        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside, exam);
+        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside, exam, schedule);
     }
 
     /// Returns a copy with the hashes that these members reported.
     public ClusterState with(Map<MemberId, DataHash> told) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside, exam);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside, exam, schedule);
     }
 
     public ClusterState with(Optional<Sighting> earlier) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside, exam);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside, exam, schedule);
     }
 
     public ClusterState beside(List<AsideCopy> found) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found, exam);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found, exam, schedule);
     }
 
     /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
@@ -215,16 +234,20 @@ public record ClusterState(
     }
 
     public ClusterState with(Lineage known) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside, exam);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside, exam, schedule);
     }
 
     /// Returns a copy with newer views of the endpoints.
     public ClusterState with(List<EndpointView> later) {
-        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside, exam);
+        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside, exam, schedule);
     }
 
     public ClusterState with(Examination done) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, done);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, done, schedule);
+    }
+
+    public ClusterState with(ScheduleState known) {
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, exam, known);
     }
 
     public Fingerprint fingerprint() {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
-
 public record KeptCopies(ClusterState seen) {
     private static final int MOST_SNAPSHOTS = 2;
 
@@ -34,21 +33,19 @@ public record KeptCopies(ClusterState seen) {
 
     /// The snapshots that have more than this copy, the furthest first.
     public List<Snapshot> snapshotsAheadOf(Copy kept) {
-        var ahead = seen.snapshots().stream()
-                .filter(snapshot -> !snapshot.is(Proof.Kind.DAMAGED)
-                        && Copy.of(snapshot, seen.lineage()).isAheadOf(kept))
+        var catalog = seen.catalog();
+        var ahead = catalog.sound()
+                .filter(snapshot ->
+                        Copy.of(snapshot, seen.lineage()).isAheadOf(kept) && !catalog.isEmptiedSince(snapshot, kept))
                 .toList();
         return Copy.furthestFirst(ahead, snapshot -> Optional.of(Copy.of(snapshot, seen.lineage()))).stream()
                 .limit(MOST_SNAPSHOTS)
                 .toList();
     }
 
-    /// Whether the snapshot holds the data that a restore has replaced. A plan names its snapshot and the data that it
-    /// sets aside after the same moment.
+    /// Whether the snapshot holds the data that a restore has replaced.
     public boolean wasReplaced(Snapshot one) {
-        return seen.lineage().setAside().keySet().stream()
-                .filter(_ -> one.provenance().maker() == Provenance.Maker.PLAN)
-                .anyMatch(suffix -> one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db"));
+        return seen.catalog().wasReplaced(one);
     }
 
     private Copy atRevision(long revision) {

@@ -20,7 +20,12 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     /// Whether keys were lost until then: most of them in bulk, or nine of ten in any way. Where the permanent keys
     /// were counted, most of those must be gone too.
     public boolean isLostAt(KeyCount later) {
-        return isDeletedAt(later) && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
+        return isDeletedAt(later) && isMostlyGoneAt(later);
+    }
+
+    /// Whether most keys are gone, and most of the permanent ones, however slowly.
+    boolean isMostlyGoneAt(KeyCount later) {
+        return isHalvedAt(later) && 2 * later.permanent.orElse(later.keys) < permanent.orElse(keys);
     }
 
     /// Like `isLostAt`, and also true if the keys went with their namespace, which may have been a mistake.
@@ -37,5 +42,10 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
 
     public boolean fellInBulkTo(KeyCount later) {
         return later.revision > revision && keys - later.keys >= IN_BULK * (later.revision - revision);
+    }
+
+    /// Returns `1 key` or `300 keys`.
+    public String words() {
+        return keys + (keys == 1 ? " key" : " keys");
     }
 }

@@ -88,9 +88,12 @@ public record KeyLoss(
 
     /// The sound snapshots that may be of this cluster, the newest first.
     private static Stream<Snapshot> snapshots(ClusterState seen, ClusterHealth.Clear health) {
-        return seen.snapshots().stream()
-                .filter(one -> !one.is(Proof.Kind.DAMAGED) && one.provenance().maker() != Provenance.Maker.OTHER_TOOL)
-                .filter(one -> one.provenance().cluster().orElse(health.id()).equals(health.id()));
+        return seen.catalog().sound().filter(one -> mayBeOf(one, health));
+    }
+
+    private static boolean mayBeOf(Snapshot one, ClusterHealth.Clear health) {
+        return !one.isOfAnotherTool()
+                && one.provenance().cluster().orElse(health.id()).equals(health.id());
     }
 
     /// The last count that is known to have the keys.
@@ -104,8 +107,7 @@ public record KeyLoss(
 
     /// Whether this snapshot was saved after the deletion.
     public boolean isBefore(Snapshot snapshot) {
-        return snapshot.revision() >= fall.after().revision()
-                && snapshots(seen, health).anyMatch(snapshot::equals);
+        return snapshot.revision() >= fall.after().revision() && mayBeOf(snapshot, health);
     }
 
     /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.
@@ -113,6 +115,7 @@ public record KeyLoss(
         return snapshots(seen, health)
                 .filter(one -> one.revision() <= before().revision())
                 .findFirst()
+                .map(seen.catalog()::beforeRecentLosses)
                 .filter(one -> one.keyCount()
                         .map(count -> count.isHalvedAt(history.now()))
                         .orElse(true));
@@ -126,13 +129,20 @@ public record KeyLoss(
                         .isPresent();
     }
 
-    /// Whether people may not know of it yet. Whoever has had a snapshot saved since has seen this cluster as it is,
+    /// Whether people may not know of it yet. Whoever has asked for a snapshot since has seen this cluster as it is,
     /// and that snapshot keeps the history that there was.
     public boolean isNews() {
         return isAbrupt
                 && !isOlderThan(NEWS)
-                && seen.snapshots().stream()
-                        .noneMatch(one -> isBefore(one) && one.provenance().maker() == Provenance.Maker.PLAN);
+                && snapshots(seen, health).noneMatch(one -> isBefore(one) && wasRequested(one.provenance()));
+    }
+
+    private static boolean wasRequested(Provenance known) {
+        return switch (known.purpose()) {
+            case REQUESTED -> true;
+            case UNKNOWN -> known.maker() == Provenance.Maker.PLAN;
+            case BEFORE_REPAIR, BEFORE_RESTORE -> false;
+        };
     }
 
     /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it, and
@@ -146,7 +156,7 @@ public record KeyLoss(
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
         return Stream.of(
-                        seen.snapshots().stream().filter(this::isBefore).map(Snapshot::at),
+                        snapshots(seen, health).filter(this::isBefore).map(Snapshot::at),
                         watched(seen, health).stream()
                                 .filter(then -> then.fall().after().revision()
                                         >= fall.after().revision())

@@ -19,7 +19,12 @@ import java.util.stream.Stream;
 ///   join a cluster made from a learner's database. They look retired, and are not
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
 public record Lineage(
-        List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown, Map<String, ClusterId> setAside) {
+        List<ClusterId> had,
+        Set<ClusterId> own,
+        long reached,
+        Set<Address> heldDown,
+        Map<String, ClusterId> setAside,
+        SnapshotUses snapshots) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -36,6 +41,15 @@ public record Lineage(
 
     public Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
         this(had, own, reached, heldDown, Map.of());
+    }
+
+    public Lineage(
+            List<ClusterId> had,
+            Set<ClusterId> own,
+            long reached,
+            Set<Address> heldDown,
+            Map<String, ClusterId> setAside) {
+        this(had, own, reached, heldDown, setAside, SnapshotUses.NONE);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -76,7 +90,7 @@ public record Lineage(
                 .flatMap(host -> foundedBy(host).stream())
                 .filter(id -> !knows(id))
                 .distinct();
-        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside);
+        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside, snapshots);
     }
 
     /// Adds what a look has seen. Without a record, that is all there is to know.
@@ -86,7 +100,8 @@ public record Lineage(
                 own,
                 Math.max(reached, sighting.revision()),
                 heldDown,
-                setAside);
+                setAside,
+                snapshots);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the record would otherwise lack if

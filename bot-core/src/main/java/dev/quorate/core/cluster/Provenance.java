@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /// Where a snapshot comes from, and what has become of it since.
@@ -8,19 +9,42 @@ import java.util.Optional;
 /// - `hash`: what that member said of its data just before
 /// - `copy`: the second place, if it was copied there
 /// - `held`: why retention never deletes it, as a clause
+/// - `keys`: as counted in the file
+/// - `keysLost`: set if it is held because its keys were deleted
 public record Provenance(
         Maker maker,
         Optional<ClusterId> cluster,
         Optional<DataHash.Hashed> hash,
         Optional<Proof> proof,
         Optional<String> copy,
-        Optional<String> held) {
-
+        Optional<String> held,
+        Origin origin,
+        Optional<KeyCount> keys,
+        Optional<KeysLost> keysLost) {
     public static final Provenance OF_A_PLAN = by(Maker.PLAN);
+
+    public Provenance(
+            Maker maker,
+            Optional<ClusterId> cluster,
+            Optional<DataHash.Hashed> hash,
+            Optional<Proof> proof,
+            Optional<String> copy,
+            Optional<String> held) {
+        this(
+                maker,
+                cluster,
+                hash,
+                proof,
+                copy,
+                held,
+                new Origin(Optional.empty(), Purpose.UNKNOWN, Optional.empty()),
+                Optional.empty(),
+                Optional.empty());
+    }
 
     public enum Maker {
         PLAN,
-        /// This bot's schedule. No other snapshot is ever deleted.
+        /// A schedule. No other snapshot is ever deleted.
         SCHEDULE,
         /// It was fetched from the second place.
         FETCH,
@@ -28,28 +52,100 @@ public record Provenance(
         OTHER_TOOL
     }
 
+    /// Why a plan saved it.
+    public enum Purpose {
+        UNKNOWN,
+        /// People asked for `save snapshot`.
+        REQUESTED,
+        BEFORE_REPAIR,
+        BEFORE_RESTORE
+    }
+
+    /// When and why it was taken, and what the other members said then.
+    public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {}
+
+    /// The snapshots that one bot saves are a series. Their numbers grow, whatever its clock does.
+    public record Sequence(String series, long number) {}
+
+    /// The revision and the time of the first snapshot that showed the loss.
+    public record KeysLost(long revision, Instant at) {}
+
     public static Provenance by(Maker maker) {
         return new Provenance(
                 maker, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
+    public Optional<Sequence> sequence() {
+        return origin.sequence();
+    }
+
+    public Purpose purpose() {
+        return origin.purpose();
+    }
+
+    public Optional<MemberAgreement> agreement() {
+        return origin.agreement();
+    }
+
     public Provenance from(ClusterId id) {
-        return new Provenance(maker, Optional.of(id), hash, proof, copy, held);
+        return new Provenance(maker, Optional.of(id), hash, proof, copy, held, origin, keys, keysLost);
     }
 
     public Provenance scheduled(Optional<DataHash.Hashed> ofMember) {
-        return new Provenance(Maker.SCHEDULE, cluster, ofMember, proof, copy, held);
+        return new Provenance(Maker.SCHEDULE, cluster, ofMember, proof, copy, held, origin, keys, keysLost);
+    }
+
+    /// Drops what another bot has proven.
+    public Provenance fetched() {
+        return new Provenance(Maker.FETCH, cluster, hash, Optional.empty(), copy, held, origin, keys, keysLost);
     }
 
     public Provenance with(Proof shown) {
-        return new Provenance(maker, cluster, hash, Optional.of(shown), copy, held);
+        return new Provenance(maker, cluster, hash, Optional.of(shown), copy, held, origin, keys, keysLost);
+    }
+
+    public Provenance counted(KeyCount count) {
+        return new Provenance(maker, cluster, hash, proof, copy, held, origin, Optional.of(count), keysLost);
     }
 
     public Provenance copiedTo(String place) {
-        return new Provenance(maker, cluster, hash, proof, Optional.of(place), held);
+        return new Provenance(maker, cluster, hash, proof, Optional.of(place), held, origin, keys, keysLost);
+    }
+
+    public Provenance withoutCopy() {
+        return new Provenance(maker, cluster, hash, proof, Optional.empty(), held, origin, keys, keysLost);
     }
 
     public Provenance heldBecause(String why) {
-        return new Provenance(maker, cluster, hash, proof, copy, Optional.of(why));
+        return new Provenance(maker, cluster, hash, proof, copy, Optional.of(why), origin, keys, keysLost);
+    }
+
+    public Provenance heldBecause(String why, Optional<KeysLost> lost) {
+        return new Provenance(maker, cluster, hash, proof, copy, Optional.of(why), origin, keys, lost);
+    }
+
+    private Provenance withOrigin(Origin known) {
+        return new Provenance(maker, cluster, hash, proof, copy, held, known, keys, keysLost);
+    }
+
+    public Provenance numbered(Sequence next) {
+        return withOrigin(new Origin(Optional.of(next), purpose(), agreement()));
+    }
+
+    public Provenance savedFor(Purpose known) {
+        return withOrigin(new Origin(sequence(), known, agreement()));
+    }
+
+    public Provenance compared(MemberAgreement found) {
+        return withOrigin(new Origin(sequence(), purpose(), Optional.of(found)));
+    }
+
+    /// Takes the hold and the purpose from another account of the same snapshot, where this one has none.
+    public Provenance completedBy(Provenance other) {
+        var known = purpose() == Purpose.UNKNOWN ? savedFor(other.purpose()) : this;
+        return other.held
+                .filter(_ -> held.isEmpty())
+                .map(why -> known.heldBecause(why, other.keysLost))
+                .orElse(known);
     }
 }

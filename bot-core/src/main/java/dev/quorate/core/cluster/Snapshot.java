@@ -20,6 +20,9 @@ public record Snapshot(
         Provenance provenance,
         SnapshotLogin login) {
 
+    /// Clocks are corrected by a little all the time.
+    private static final Duration SKEW = Duration.ofMinutes(1);
+
     public Snapshot {
         alarms = List.copyOf(alarms);
     }
@@ -43,7 +46,8 @@ public record Snapshot(
         this(at, path, bytes, sha256, revision, List.of());
     }
 
-    /// Returns the newest of these snapshots that a drill has restored. `proof()` says when.
+    /// @deprecated Use [SnapshotCatalog#lastRestored()], which does not go by dates alone.
+    @Deprecated
     public static Optional<Snapshot> lastRestored(List<Snapshot> snapshots) {
         return snapshots.stream().filter(one -> one.is(Proof.Kind.RESTORED)).max(Comparator.comparing(Snapshot::at));
     }
@@ -82,11 +86,30 @@ public record Snapshot(
         return provenance.proof();
     }
 
-    /// Empty until a drill has counted the keys.
+    /// Empty until the keys were counted.
     public Optional<KeyCount> keyCount() {
         return proof().filter(proof -> proof.keys().isPresent())
-                .map(proof -> new KeyCount(
-                        revision, proof.keys().orElseThrow(), proof.unleasedKeys(), proof.permanentKeys()));
+                .map(proof ->
+                        new KeyCount(revision, proof.keys().orElseThrow(), proof.unleasedKeys(), proof.permanentKeys()))
+                .or(provenance::keys);
+    }
+
+    /// Whether its date is later than this, by more than clocks usually differ.
+    public boolean isDatedAfter(Instant time) {
+        return Duration.between(time, at).compareTo(SKEW) > 0;
+    }
+
+    /// Returns `5 min old`, or says that the date cannot be right.
+    public String ageInWords(Instant now) {
+        return isDatedAfter(now) ? "dated in the future" : age(now) + " old";
+    }
+
+    public boolean isOfAnotherTool() {
+        return provenance.maker() == Provenance.Maker.OTHER_TOOL;
+    }
+
+    boolean hasCorruptAlarm() {
+        return alarms.stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
     }
 
     public boolean is(Proof.Kind kind) {

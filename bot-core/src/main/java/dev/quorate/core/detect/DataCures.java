@@ -10,11 +10,9 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
-import java.time.Duration;
 import java.util.Optional;
 
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
-
 record DataCures(ExaminedHost host) {
 
     /// Whether starting etcd from the data on this host loses nothing, as far as the look shows.
@@ -62,18 +60,14 @@ record DataCures(ExaminedHost host) {
                             .orElse("")
                     + ", because members without data could found a new, empty cluster.");
         }
-        var snapshot = host.seen().snapshot();
+        var snapshot = host.seen().catalog().latest();
         return finding.meaning("I know no other member that has the data, and a restart does not help."
                         + snapshot.map(this::age).orElse(""))
                 .curedBy(salvage(snapshot).stream().toList());
     }
 
     private String age(Snapshot snapshot) {
-        var age = Duration.between(snapshot.at(), host.seen().at());
-        var words = age.toHours() < 2
-                ? age.toMinutes() + " min"
-                : age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
-        return " My newest snapshot is " + words + " old.";
+        return " My newest snapshot is " + snapshot.ageInWords(host.seen().at()) + ".";
     }
 
     /// Beside a damaged log, the database may be whole and newer than every snapshot.

@@ -96,7 +96,7 @@ final class DeletedKeys implements Detector {
             var missed = loss.before().revision() - snapshot.revision();
             return new Cure.Command(
                     (loss.isInHistory() ? "Or restore" : "Restore") + " the last snapshot from before the deletion ("
-                            + snapshot.age(loss.seen().at()) + " old, revision " + snapshot.revision()
+                            + snapshot.ageInWords(loss.seen().at()) + ", revision " + snapshot.revision()
                             + "). That stops the cluster, and loses all writes since the snapshot"
                             + (missed == 0
                                     ? "."

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import java.util.List;
 import java.util.Optional;
@@ -62,23 +61,16 @@ public record LastResort(ClusterState seen) {
 
     private boolean isNeverWritten() {
         return seen.lineage().reached() <= 1
-                && seen.snapshots().stream().allMatch(snapshot -> snapshot.revision() <= 1);
+                && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
     }
 
     /// Returns the snapshot to restore: the furthest one, if it has more than every host.
     Optional<Snapshot> snapshot(Optional<Address> survivor) {
         return survivor.isEmpty()
-                ? newestSnapshot()
+                ? seen.catalog().best()
                 : survivor.flatMap(host -> Copy.on(host, seen))
                         .flatMap(copy -> new KeptCopies(seen)
                                 .snapshotsAheadOf(copy).stream().findFirst());
-    }
-
-    /// Leaves out damaged snapshots, and the data that people have given up by a restore.
-    public Optional<Snapshot> newestSnapshot() {
-        return seen.snapshots().stream()
-                .filter(one -> !one.is(Proof.Kind.DAMAGED) && !new KeptCopies(seen).wasReplaced(one))
-                .findFirst();
     }
 
     public BotCommand recovery(Address survivor) {
@@ -86,7 +78,8 @@ public record LastResort(ClusterState seen) {
     }
 
     public BotCommand restore(Snapshot snapshot) {
-        return (seen.snapshot().equals(Optional.of(snapshot))
+        var catalog = seen.catalog();
+        return (catalog.latest().filter(catalog::isOnDisk).equals(Optional.of(snapshot))
                         ? BotCommand.RESTORE_LATEST
                         : BotCommand.restore(snapshot))
                 .losing(silent());

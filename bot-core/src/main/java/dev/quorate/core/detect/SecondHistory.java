@@ -6,10 +6,8 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,11 +31,10 @@ final class SecondHistory {
     /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys that
     /// the second one lacks.
     static List<Snapshot> snapshotsOfTheFirst(ClusterState seen) {
-        return seen.snapshots().stream()
-                .filter(snapshot -> !snapshot.is(Proof.Kind.DAMAGED)
-                        && snapshot.revision() > 1
-                        && foundersAfter(snapshot, seen).isPresent())
-                .sorted(Comparator.comparing(Snapshot::at).reversed())
+        return seen.catalog()
+                .sound()
+                .filter(snapshot ->
+                        snapshot.revision() > 1 && foundersAfter(snapshot, seen).isPresent())
                 .toList();
     }
 

@@ -153,7 +153,7 @@ final class Asks {
             }
         }
         var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
-                .in(seen, queue.cluster().inventory());
+                .in(seen.with(snapshots.state(queue.name())), queue.cluster().inventory());
         var objection = Planning.objection(runbook, queue.cluster().inventory(), remembered);
         if (objection.isPresent()) {
             return new Attempt(objection.get(), remembered);

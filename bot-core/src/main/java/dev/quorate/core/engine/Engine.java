@@ -101,7 +101,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
         UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
                 furthest.in(
-                        seen, rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
+                        seen.with(asks.snapshots().state(seen.name())),
+                        rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
                 ledger);
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);

@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.SnapshotUses;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.RunId;
@@ -65,7 +67,13 @@ public final class Lineages {
         var fold = new Fold();
         runs.forEach(fold::add);
         pinned.ifPresent(fold::meet);
-        return new Lineage(fold.had, fold.own, fold.reached, fold.heldDown, fold.setAside);
+        return new Lineage(
+                fold.had,
+                fold.own,
+                fold.reached,
+                fold.heldDown,
+                fold.setAside,
+                new SnapshotUses(fold.saved, fold.restored));
     }
 
     private static final class Fold {
@@ -78,6 +86,8 @@ public final class Lineages {
 
         private Set<ClusterId> own = new HashSet<>();
         private long reached;
+        private final Map<String, Provenance.Purpose> saved = new HashMap<>();
+        private Optional<String> restored = Optional.empty();
 
         void add(PastRun run) {
             switch (run.kind()) {
@@ -91,6 +101,7 @@ public final class Lineages {
                 heldDown.removeAll(run.hosts());
             }
             heldDown.addAll(run.heldDown());
+            saved.putAll(run.snapshots().saved());
             reached = Math.max(reached, run.revision());
         }
 
@@ -103,6 +114,7 @@ public final class Lineages {
                 own.add(run.id());
             }
             if (run.served()) {
+                restored = run.snapshots().restored();
                 run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAside.put(suffix, old)));
                 goOnAs(run.id());
             }

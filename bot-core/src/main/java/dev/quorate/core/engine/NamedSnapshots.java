@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Ask;
@@ -19,6 +20,10 @@ final class NamedSnapshots {
 
     void from(SnapshotSupply source) {
         supply = source;
+    }
+
+    ScheduleState state(ClusterName cluster) {
+        return supply.state(cluster);
     }
 
     /// A stranger's preview fetches nothing. A script takes the first answer for the last, so it is told no progress.

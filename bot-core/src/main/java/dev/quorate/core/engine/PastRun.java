@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.SnapshotUses;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Effects;
@@ -18,6 +20,7 @@ import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,6 +37,7 @@ import java.util.stream.Stream;
 /// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
 record PastRun(
+        SnapshotUses snapshots,
         Kind kind,
         ClusterId id,
         Optional<ClusterId> replaced,
@@ -62,6 +66,7 @@ record PastRun(
         var plan = run.request().plan();
         var kind = kind(plan);
         return new PastRun(
+                snapshots(run, kind),
                 kind,
                 plan.clusterId(),
                 replaced(plan),
@@ -179,5 +184,22 @@ record PastRun(
                         : step.after() instanceof RecoveryCheck.Reached(var least) ? least : 0)
                 .max()
                 .orElse(0);
+    }
+
+    private static SnapshotUses snapshots(Progress run, Kind kind) {
+        var plan = run.request().plan();
+        var purpose = kind == Kind.RESTORE
+                ? Provenance.Purpose.BEFORE_RESTORE
+                : plan.ask().runbook().equals("save-snapshot")
+                        ? Provenance.Purpose.REQUESTED
+                        : Provenance.Purpose.BEFORE_REPAIR;
+        return new SnapshotUses(
+                plan.actions(Action.SaveSnapshot.class)
+                        .filter(_ -> run.begun() > 0)
+                        .collect(Collectors.toMap(Action.SaveSnapshot::fileName, _ -> purpose, (first, _) -> first)),
+                plan.actions(Action.SendSnapshot.class)
+                        .map(Action.SendSnapshot::fileName)
+                        .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                        .findFirst());
     }
 }

@@ -17,12 +17,14 @@ public record ProvenRestore(ClusterState seen) {
     }
 
     private String when() {
-        return Snapshot.lastRestored(seen.snapshots())
+        return seen.catalog()
+                .lastRestored()
                 .map(this::when)
-                .orElseGet(() -> seen.snapshots().stream()
+                .orElseGet(() -> seen.catalog()
+                        .sound()
                         .filter(one -> one.is(Proof.Kind.READ))
                         .findFirst()
-                        .map(one -> "never. A snapshot that is " + one.age(seen.at()) + " old was only read")
+                        .map(one -> "never. A snapshot that is " + one.ageInWords(seen.at()) + " was only read")
                         .orElse("never"));
     }
 
@@ -35,6 +37,6 @@ public record ProvenRestore(ClusterState seen) {
         return Snapshot.since(drilled, seen.at()) + " ago"
                 + (Duration.between(restored.at(), drilled).toHours() < 1
                         ? ""
-                        : ", of a snapshot that is " + restored.age(seen.at()) + " old");
+                        : ", of a snapshot that is " + restored.ageInWords(seen.at()));
     }
 }

@@ -52,6 +52,7 @@ public sealed interface ClusterCheck extends Check {
             // A scheduled one does not stand in for the plan's own, because retention deletes it.
             return seen.snapshots().stream()
                     .filter(snapshot -> !snapshot.at().isBefore(since)
+                            && !snapshot.isDatedAfter(seen.at())
                             && snapshot.provenance().maker() == Provenance.Maker.PLAN)
                     .findFirst()
                     .map(snapshot -> Verdict.holds("snapshot of " + snapshot.bytes() + " bytes at revision "

@@ -84,7 +84,7 @@ public record RecoverySource(Kind kind) implements Question {
         var resort = new LastResort(seen);
         return switch (kind) {
             case RECOVER -> resort.survivor().map(resort::recovery);
-            case RESTORE -> resort.newestSnapshot().map(resort::restore);
+            case RESTORE -> seen.catalog().best().map(resort::restore);
         };
     }
 
@@ -95,11 +95,8 @@ public record RecoverySource(Kind kind) implements Question {
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
             case RESTORE ->
-                "My newest snapshot is from "
-                        + Utc.day(new LastResort(seen)
-                                .newestSnapshot()
-                                .orElseThrow()
-                                .at()) + ".";
+                "My newest good snapshot is from "
+                        + Utc.day(seen.catalog().best().orElseThrow().at()) + ".";
         };
         return source
                 + (command.clause().isEmpty()

@@ -3,6 +3,7 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -10,10 +11,16 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// `snapshots`: those that the bot has saved, with the names that `restore cluster from` takes.
@@ -37,27 +44,28 @@ record SnapshotList() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var all = seen.snapshots();
+        var catalog = seen.catalog();
+        var all = catalog.all();
         var rows = new ArrayList<Row>();
         rows.add(Row.headline(
                 all.isEmpty()
                         ? "I have no snapshot of " + seen.name() + "."
                         : "My newest snapshot of " + seen.name() + " is "
-                                + all.getFirst().age(seen.at()) + " old."));
+                                + all.getFirst().ageInWords(seen.at()) + "."));
+        rows.addAll(choice(catalog));
         // Those that retention spares are the ones that somebody looks for.
-        var restored = Snapshot.lastRestored(all);
-        var shown = Stream.concat(
-                        all.stream().limit(MOST),
-                        all.stream()
-                                .skip(MOST)
-                                .filter(one -> one.provenance().held().isPresent() || restored.equals(Optional.of(one)))
-                                .limit(MOST))
-                .toList();
-        for (var snapshot : shown) {
-            rows.add(Row.text("`" + snapshot.fileName() + "`: " + snapshot.age(seen.at()) + " old, "
-                    + DatabaseSize.of(snapshot.bytes()) + ", revision " + snapshot.revision() + ". "
-                    + proof(snapshot, seen) + " " + places(snapshot)));
-        }
+        var wanted = Stream.of(catalog.latest(), catalog.best(), catalog.lastRestored())
+                .flatMap(Optional::stream)
+                .collect(Collectors.toCollection(HashSet::new));
+        all.stream().limit(MOST).forEach(wanted::add);
+        all.stream().skip(MOST).filter(catalog::guardsAgainstLoss).limit(MOST).forEach(wanted::add);
+        wanted.addAll(oldestOfEachDay(all.stream().skip(MOST).toList()));
+        var shown = all.stream().filter(wanted::contains).toList();
+        shown.forEach(snapshot -> rows.add(Row.text(new SnapshotLine(snapshot, catalog, seen).text())));
+        seen.schedule()
+                .offSite()
+                .ifPresent(listed -> rows.add(Row.text(
+                        "I listed " + listed.place() + " " + Snapshot.since(listed.at(), seen.at()) + " ago.")));
         if (all.size() > shown.size()) {
             rows.add(Row.text("Older ones not shown: " + (all.size() - shown.size()) + "."));
         }
@@ -72,22 +80,28 @@ record SnapshotList() implements Question {
         return Report.of(rows).offering(List.of("save snapshot"));
     }
 
-    private static String proof(Snapshot snapshot, ClusterState seen) {
-        return snapshot.proof()
-                .map(proof -> switch (proof.kind()) {
-                            case RESTORED -> "Restored ";
-                            case READ -> "Only read ";
-                            case DAMAGED -> "Found damaged ";
-                        }
-                        + Snapshot.since(proof.at(), seen.at()) + " ago: " + proof.detail() + ".")
-                .orElse("Not drilled.");
+    private static List<Row> choice(SnapshotCatalog catalog) {
+        var rows = new ArrayList<Row>();
+        catalog.latest().ifPresent(latest -> {
+            if (!catalog.newerThan(latest).isEmpty()) {
+                rows.add(Row.text("`latest` means `" + latest.fileName() + "`."));
+            }
+            catalog.betterThan(latest)
+                    .ifPresent(good ->
+                            rows.add(Row.text("`latest` is from after a loss of data. The snapshot from before is `"
+                                    + good.fileName() + "`.")));
+        });
+        return rows;
     }
 
-    private static String places(Snapshot snapshot) {
-        return snapshot.copy().map(place -> "On my disk and in " + place + ".").orElse("Only on my disk.")
-                + snapshot.provenance()
-                        .held()
-                        .map(why -> " I keep it, because afterwards " + why + ".")
-                        .orElse("");
+    /// Shows how far back the snapshots reach. Of many days, evenly spread ones are taken.
+    private static List<Snapshot> oldestOfEachDay(List<Snapshot> newestFirst) {
+        var byDay = new LinkedHashMap<Instant, Snapshot>();
+        newestFirst.reversed().forEach(one -> byDay.putIfAbsent(one.at().truncatedTo(ChronoUnit.DAYS), one));
+        var days = List.copyOf(byDay.values());
+        return IntStream.range(0, days.size())
+                .filter(at -> at % Math.ceilDiv(days.size(), MOST) == 0)
+                .mapToObj(days::get)
+                .toList();
     }
 }

@@ -7,9 +7,11 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,18 +31,9 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         if (snapshot.provenance().maker() == Provenance.Maker.FETCH) {
             doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
         }
-        // One with a higher revision has a warning of its own.
-        seen.snapshots().stream()
-                .filter(one -> one.at().isBefore(snapshot.at()) && one.revision() <= snapshot.revision())
-                .flatMap(one -> one.provenance().held().stream()
-                        .map(why -> "WARNING: This snapshot may lack data that `" + one.fileName() + "` has ("
-                                + one.age(seen.at()) + " old). Between the two, " + why + "."))
-                .findFirst()
-                .ifPresent(doubts::add);
-        if (new KeptCopies(seen).wasReplaced(snapshot)) {
-            doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced. I saved it right"
-                    + " before that restore.");
-        }
+        var catalog = seen.catalog();
+        doubts.addAll(aboutItsData(catalog));
+        doubts.addAll(aboutOthers(catalog));
         var loss = KeyLoss.in(seen);
         loss.filter(lost -> lost.isBefore(snapshot))
                 .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
@@ -49,15 +42,69 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                 .map(earlier -> " " + BotCommand.restore(earlier)
                                         + (lost.isLikelyIn(earlier) ? " does." : " may."))
                                 .orElse("")));
-        doubts.addAll(new KeptCopies(rivals(loss)).warnings(Copy.of(snapshot, seen.lineage())));
+        doubts.addAll(new KeptCopies(rivals(catalog, loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;
     }
 
-    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those that a
-    /// restore has replaced, and the last sighting of a cluster that still has all of it.
-    private ClusterState rivals(Optional<KeyLoss> loss) {
-        var snapshots = seen.snapshots().stream()
-                .filter(one -> !new KeptCopies(seen).wasReplaced(one)
+    private List<String> aboutItsData(SnapshotCatalog catalog) {
+        var doubts = new ArrayList<String>();
+        var isSafetyCopy = snapshot.provenance().purpose() == Provenance.Purpose.BEFORE_RESTORE;
+        if (catalog.wasReplaced(snapshot)) {
+            doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced."
+                    + (isSafetyCopy ? " I saved it right before that restore." : ""));
+        } else if (isSafetyCopy) {
+            doubts.add("WARNING: I saved this snapshot right before a restore. It holds the data that was to be"
+                    + " replaced.");
+        }
+        if (catalog.isOfAnotherCluster(snapshot)) {
+            doubts.add("WARNING: This snapshot is of cluster "
+                    + snapshot.provenance().cluster().orElseThrow() + ", and I know " + seen.name() + " as "
+                    + seen.lineage().words() + ".");
+        }
+        if (snapshot.provenance()
+                .agreement()
+                .filter(MemberAgreement::isDisputed)
+                .isPresent()) {
+            doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
+                    + catalog.lastAgreed()
+                            .map(one -> " A majority had that of `" + one.fileName() + "` " + figures(one) + ".")
+                            .orElse(""));
+        }
+        return doubts;
+    }
+
+    private List<String> aboutOthers(SnapshotCatalog catalog) {
+        var doubts = new ArrayList<String>();
+        var losses = catalog.lossesBefore(snapshot);
+        losses.forEach(one -> doubts.add("WARNING: This snapshot may lack data that `" + one.fileName() + "` has "
+                + figures(one) + ". After that one, " + one.provenance().held().orElseThrow() + "."));
+        catalog.fullerThan(snapshot)
+                .filter(one -> !losses.contains(one))
+                .ifPresent(one ->
+                        doubts.add("The older snapshot `" + one.fileName() + "` has more keys " + figures(one) + "."));
+        catalog.newerThan(snapshot).stream()
+                .findFirst()
+                .ifPresent(newest -> catalog.flaw(newest)
+                        .map(SnapshotCatalog.Flaw::clause)
+                        .or(() -> catalog.betterThan(newest).map(_ -> "it is from after a loss of data"))
+                        .ifPresent(why -> doubts.add("The newest snapshot is `" + newest.fileName() + "` "
+                                + figures(newest) + ", but " + why + ".")));
+        return doubts;
+    }
+
+    private String figures(Snapshot one) {
+        return "(" + one.ageInWords(seen.at()) + keys(one) + ")";
+    }
+
+    static String keys(Snapshot one) {
+        return one.keyCount().map(count -> ", " + count.words()).orElse("");
+    }
+
+    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with a
+    /// flaw, and the last sighting of a cluster that still has all of it.
+    private ClusterState rivals(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
+        var snapshots = catalog.sound()
+                .filter(one -> catalog.flaw(one).isEmpty()
                         && loss.filter(lost -> lost.isBefore(one)).isEmpty())
                 .toList();
         var before =

@@ -23,7 +23,6 @@ import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.Stamp;
 import dev.quorate.runbooks.steps.VerifySteps;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,10 +111,11 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     }
 
     private List<String> remarks(NewCluster anew, Genesis genesis) {
-        var age = Duration.between(snapshot.at(), cluster.seen().at());
+
         var remarks = new ArrayList<String>();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
-                + age.toMinutes() + " min old, revision " + snapshot.revision() + ".");
+                + snapshot.ageInWords(cluster.seen().at()) + ", revision " + snapshot.revision() + Doubts.keys(snapshot)
+                + ".");
         remarks.addAll(new RestoredLogin(snapshot).remarks());
         serving().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
         remarks.addAll(anew.remarks(genesis));

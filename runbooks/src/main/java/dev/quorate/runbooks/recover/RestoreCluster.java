@@ -3,7 +3,6 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
@@ -96,14 +95,12 @@ public final class RestoreCluster implements Runbook {
     private static Optional<Snapshot> snapshot(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
                 ? seen.snapshot()
-                : seen.snapshots().stream()
-                        .filter(one -> one.fileName().equals(word))
-                        .findFirst();
+                : seen.catalog().named(word);
     }
 
     private static Planned unknown(ClusterState seen, String word, Refusals refusals) {
-        var known = seen.snapshots().stream()
-                .filter(one -> !one.is(Proof.Kind.DAMAGED))
+        var known = seen.catalog()
+                .sound()
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
@@ -113,7 +110,7 @@ public final class RestoreCluster implements Runbook {
                         ? "I have none at all. If `etcdctl` made one, copy it to `snapshots/" + seen.name()
                                 + "/` in my store's folder, and ask again with its name. But first ask `diagnose`: a"
                                 + " member may still have its data."
-                        : "The newest are " + String.join(", ", known)
-                                + ". Ask again with one of these names, or with `latest`.");
+                        : "The newest are " + String.join(", ", known) + ". Ask again with one of these names"
+                                + (seen.snapshot().isPresent() ? ", or with `latest`." : "."));
     }
 }

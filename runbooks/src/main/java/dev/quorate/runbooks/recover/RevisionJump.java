@@ -64,7 +64,7 @@ record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Sou
                         Stream.of(source.revision(), seen.lineage().reached()),
                         ServingCluster.of(cluster).stream()
                                 .map(now -> now.health().revision()),
-                        seen.snapshots().stream().map(Snapshot::revision),
+                        seen.catalog().all().stream().map(Snapshot::revision),
                         seen.aside().stream().map(AsideCopy::revision),
                         seen.answered().stream().map(view -> view.status().revision()),
                         seen.hosts().stream()

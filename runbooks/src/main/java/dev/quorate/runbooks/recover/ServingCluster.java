@@ -86,7 +86,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 + snapshot.revision() + ".");
         remarks.add("The present data is moved aside on each host, not deleted. Until a majority has started from the"
                 + " snapshot, `abort` starts the present cluster again, with all its writes.");
-        remarks.add(Plan.SAVES_FIRST + "It becomes `latest`, and lacks what clients write until etcd stops.");
+        remarks.add(Plan.SAVES_FIRST + "It is never `latest`, and lacks what clients write until etcd stops.");
         remarks.add(Plan.AFTERWARDS + "Ask " + BotCommand.SAVE_SNAPSHOT
                 + ", so that `latest` is a snapshot of the restored cluster.");
         milder(snapshot).ifPresent(remarks::add);

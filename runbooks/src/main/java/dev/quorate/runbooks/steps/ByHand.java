@@ -171,7 +171,7 @@ public final class ByHand {
         lines.add("If another host shows a higher revision than " + from + ", ask again with that one"
                 + Stream.concat(
                                 seen.before().stream().map(Sighting::revision),
-                                seen.snapshots().stream().map(Snapshot::revision))
+                                seen.catalog().all().stream().map(Snapshot::revision))
                         .max(Long::compare)
                         .map(most -> ". I have seen revision " + most
                                 + "; if no host gets there, look for member.* in $DATA and for snapshots first")

@@ -113,7 +113,13 @@ class RunningRestoreTest {
         assertThat(bot.record()).noneMatch(RunEvent.Advanced.class::isInstance);
         assertThat(bot.answer("alice", "health")).contains("is healthy");
         assertThat(end).contains("`save snapshot`");
-        assertThat(bot.answer("alice", "preview " + RESTORE)).contains("that an earlier restore has replaced");
+        var saved = bot.cluster.snapshots();
+        assertThat(bot.answer("alice", "preview " + RESTORE))
+                .contains("from " + saved.getLast().fileName());
+        assertThat(bot.answer(
+                        "alice",
+                        "preview restore cluster from " + saved.getFirst().fileName()))
+                .contains("that an earlier restore has replaced");
     }
 
     static IntStream acts() {

@@ -1,0 +1,102 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Follows the number of keys through a run of snapshots, and knows those that would matter if it kept falling. Its
+/// answers stay the same when the others are deleted, so a loss cannot escape by being slow.
+final class KeyDecline {
+    /// Percent of the peak. For each, the last snapshot that had as many keys is remembered.
+    private static final List<Integer> LEVELS = List.of(100, 97, 90, 75, 50);
+    private static final int NEARLY_ALL = LEVELS.get(1);
+    private static final Duration SAME_INCIDENT = Duration.ofDays(1);
+    private static final Duration STALE = Duration.ofDays(7);
+
+    private final List<Snapshot> levels;
+    private Snapshot last;
+    /// Since this one, each snapshot has had fewer keys than the one before.
+    private Snapshot start;
+    /// Shows that the fall began no earlier.
+    private Snapshot beforeStart;
+
+    /// All snapshots must have a count.
+    KeyDecline(Snapshot first) {
+        levels = new ArrayList<>(Collections.nCopies(LEVELS.size(), first));
+        last = first;
+        start = first;
+        beforeStart = first;
+    }
+
+    void add(Snapshot next) {
+        var peak = peak();
+        for (var at = 0; at < LEVELS.size(); at++) {
+            if (hasPercent(next, LEVELS.get(at), peak)) {
+                levels.set(at, next);
+            }
+        }
+        if (hasPercent(next, 100, last)) {
+            beforeStart = last;
+            start = next;
+        }
+        last = next;
+    }
+
+    Snapshot peak() {
+        return levels.getFirst();
+    }
+
+    Stream<Snapshot> needed() {
+        return Stream.of(
+                        levels,
+                        List.of(start, last),
+                        (start.equals(last) || start.equals(peak())) ? List.<Snapshot>of() : List.of(beforeStart))
+                .flatMap(List::stream);
+    }
+
+    /// Returns the snapshots to hold if the next one has this count, the fullest first. None unless that is a loss.
+    List<Snapshot> lostAt(KeyCount next) {
+        var fromLast = count(last).isDeletedAt(next);
+        if (fromLast || count(start).isDeletedAt(next)) {
+            var top = (fromLast && hasPercent(last, NEARLY_ALL, start)) ? last : start;
+            var hasPaused = !hasPercent(top, 75, peak()) && isWithin(peak(), SAME_INCIDENT, top);
+            return Stream.of(hasPaused ? peak() : top, top, fromLast ? last : top)
+                    .distinct()
+                    .toList();
+        }
+        if (!count(peak()).isDeletedAt(next)) {
+            return List.of();
+        }
+        // The peak may be a busy day of long ago.
+        return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
+    }
+
+    /// Of the snapshots that are held for one loss, returns the newest that has nearly as many keys as any.
+    static Snapshot best(List<Snapshot> newestFirst) {
+        return newestFirst.stream()
+                .filter(one -> newestFirst.stream().allMatch(other -> hasPercent(one, NEARLY_ALL, other)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static boolean hasPercent(Snapshot one, int percent, Snapshot of) {
+        return 100 * keys(one) >= percent * keys(of);
+    }
+
+    /// Keys with a lease come and go.
+    static long keys(Snapshot one) {
+        return one.keyCount()
+                .map(count -> count.unleased().orElse(count.keys()))
+                .orElse(0L);
+    }
+
+    private static KeyCount count(Snapshot one) {
+        return one.keyCount().orElseThrow();
+    }
+
+    private static boolean isWithin(Snapshot earlier, Duration time, Snapshot later) {
+        return Duration.between(earlier.at(), later.at()).compareTo(time) <= 0;
+    }
+}

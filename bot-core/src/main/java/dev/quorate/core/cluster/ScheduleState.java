@@ -1,0 +1,36 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the running bot knows of a cluster's scheduled snapshots, beyond the files on its disk.
+///
+/// - `offSite`: empty until the second place has answered
+/// - `faults`: what is wrong now, each with its cause as a clause
+public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults) {
+    public static final ScheduleState UNKNOWN = new ScheduleState(Optional.empty(), Map.of());
+
+    public ScheduleState {
+        faults = Map.copyOf(faults);
+    }
+
+    /// What the second place held when it last answered. Each path is a bare file name.
+    public record OffSite(String place, Instant at, List<Snapshot> copies) {
+        public OffSite {
+            copies = List.copyOf(copies);
+        }
+    }
+
+    public enum Fault {
+        /// A snapshot is overdue.
+        LATE,
+        /// Copies fail or are overdue. The clause begins with the place's name and a colon.
+        COPY,
+        /// The last restore test did not finish, or they are suspended.
+        RESTORE_TEST,
+        /// Snapshots on the bot's disk cannot be tested or deleted.
+        FOLDER
+    }
+}

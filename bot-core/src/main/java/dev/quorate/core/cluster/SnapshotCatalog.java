@@ -1,0 +1,323 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Every snapshot of one cluster in every place, and the only place where snapshots are chosen. Pure.
+///
+/// It is stored nowhere. It is made from what the places hold, so a note cannot claim a file or a copy that is gone.
+public final class SnapshotCatalog {
+    /// After this time on the lesser data, going back is only advised if nine tenths are still missing.
+    private static final Duration RECENT = Duration.ofDays(7);
+
+    private final Lineage lineage;
+    private final Set<String> onDisk = new HashSet<>();
+    private final Map<String, Integer> positions = new HashMap<>();
+    private final List<Snapshot> all;
+    private final List<Snapshot> held;
+    private final Set<String> neededForTheirKeys;
+
+    /// Why a snapshot is not `latest`, however new it is.
+    public enum Flaw {
+        DAMAGED("it is damaged"),
+        OTHER_CLUSTER("it has a cluster id that I do not expect"),
+        BEFORE_RESTORE("I saved it right before a restore, of the data that was to be replaced"),
+        REPLACED("a restore has replaced its data"),
+        BAD_DATA("a plan saved it after the data was lost or corrupted"),
+        EMPTY("it has no keys");
+
+        private final String clause;
+
+        Flaw(String clause) {
+            this.clause = clause;
+        }
+
+        public String clause() {
+            return clause;
+        }
+    }
+
+    public SnapshotCatalog(
+            List<Snapshot> files, Optional<ScheduleState.OffSite> offSite, Lineage lineage, Instant now) {
+        this.lineage = lineage;
+        files.forEach(file -> onDisk.add(file.fileName()));
+        var ordered = new SnapshotOrder(lineage, now)
+                .newestFirst(offSite.map(listed -> joined(files, listed)).orElse(files).stream()
+                        .map(this::withPurpose)
+                        .toList());
+        var losses = new SnapshotLosses(
+                ordered.reversed().stream().filter(SnapshotCatalog::isEvidence).toList());
+        all = ordered.stream().map(losses::marked).toList();
+        held = all.stream()
+                .filter(one -> isEvidence(one) && one.provenance().held().isPresent())
+                .toList();
+        neededForTheirKeys = losses.neededForTheirKeys();
+        IntStream.range(0, all.size()).forEach(at -> positions.put(all.get(at).fileName(), at));
+    }
+
+    private List<Snapshot> joined(List<Snapshot> files, ScheduleState.OffSite listed) {
+        var byName = new LinkedHashMap<String, Snapshot>();
+        listed.copies()
+                .forEach(copy ->
+                        byName.put(copy.fileName(), copy.with(copy.provenance().copiedTo(listed.place()))));
+        for (var file : files) {
+            var copy = byName.get(file.fileName());
+            if (copy == null || copy.is(Proof.Kind.DAMAGED) || !copy.sha256().equals(file.sha256())) {
+                byName.put(file.fileName(), file.with(file.provenance().withoutCopy()));
+            } else if (file.is(Proof.Kind.DAMAGED) && file.provenance().maker() != Provenance.Maker.FETCH) {
+                // It was sound when it was copied, and has rotted here since.
+                byName.put(file.fileName(), copy.with(copy.provenance().completedBy(file.provenance())));
+                onDisk.remove(file.fileName());
+            } else {
+                byName.put(
+                        file.fileName(),
+                        file.with(file.provenance().copiedTo(listed.place()).completedBy(copy.provenance())));
+            }
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private Snapshot withPurpose(Snapshot one) {
+        var purpose = lineage.snapshots().saved().get(one.fileName());
+        return purpose == null ? one : one.with(one.provenance().savedFor(purpose));
+    }
+
+    /// Another tool's file may be of any age, and of any cluster.
+    private static boolean isEvidence(Snapshot one) {
+        return !one.is(Proof.Kind.DAMAGED) && !one.isOfAnotherTool();
+    }
+
+    /// The one that was taken last comes first.
+    public List<Snapshot> all() {
+        return all;
+    }
+
+    /// Those without known damage, in the same order.
+    public Stream<Snapshot> sound() {
+        return all.stream().filter(one -> !one.is(Proof.Kind.DAMAGED));
+    }
+
+    public Optional<Snapshot> named(String fileName) {
+        return Optional.ofNullable(positions.get(fileName)).map(all::get);
+    }
+
+    /// False if it must first be fetched. All that is known of such a snapshot is what the note beside its copy says.
+    public boolean isOnDisk(Snapshot one) {
+        return onDisk.contains(one.fileName());
+    }
+
+    /// What `latest` means: the last one taken that has no flaw.
+    public Optional<Snapshot> latest() {
+        return latest(_ -> true);
+    }
+
+    /// An empty snapshot, or one with an unknown id, counts only where there is no other.
+    private Optional<Snapshot> latest(Predicate<Snapshot> among) {
+        return Stream.of(Optional.<Flaw>empty(), Optional.of(Flaw.OTHER_CLUSTER), Optional.of(Flaw.EMPTY))
+                .flatMap(tolerated ->
+                        all.stream().filter(among).filter(one -> flaw(one).equals(tolerated)))
+                .findFirst();
+    }
+
+    public Optional<Snapshot> latestOnDisk() {
+        return latest(this::isOnDisk);
+    }
+
+    /// The one to advise: `latest`, unless that is of a cluster that had lost its data.
+    public Optional<Snapshot> best() {
+        return latest().or(() -> sound().filter(one -> !wasReplaced(one)).findFirst())
+                .map(one -> betterThan(one).orElse(one));
+    }
+
+    /// The newest that this bot has restored in a test.
+    public Optional<Snapshot> lastRestored() {
+        return sound().filter(one -> isOnDisk(one) && one.is(Proof.Kind.RESTORED))
+                .findFirst();
+    }
+
+    /// The newest whose data a majority of the voters had.
+    public Optional<Snapshot> lastAgreed() {
+        return sound().filter(one -> one.provenance()
+                        .agreement()
+                        .filter(MemberAgreement::isMajority)
+                        .isPresent())
+                .findFirst();
+    }
+
+    public Optional<Flaw> flaw(Snapshot one) {
+        var purpose = one.provenance().purpose();
+        if (one.is(Proof.Kind.DAMAGED)) {
+            return Optional.of(Flaw.DAMAGED);
+        }
+        if (purpose == Provenance.Purpose.BEFORE_RESTORE
+                && !lineage.snapshots().restored().equals(Optional.of(one.fileName()))) {
+            return Optional.of(Flaw.BEFORE_RESTORE);
+        }
+        if (wasReplaced(one)) {
+            return Optional.of(Flaw.REPLACED);
+        }
+        if (purpose == Provenance.Purpose.BEFORE_REPAIR
+                && (betterThan(one).isPresent()
+                        || (one.hasCorruptAlarm() && olderThan(one).anyMatch(older -> !older.hasCorruptAlarm())))) {
+            return Optional.of(Flaw.BAD_DATA);
+        }
+        if (isEmpty(one)) {
+            return Optional.of(Flaw.EMPTY);
+        }
+        return Optional.of(Flaw.OTHER_CLUSTER).filter(_ -> isOfAnotherCluster(one));
+    }
+
+    public boolean isOfAnotherCluster(Snapshot one) {
+        return one.provenance()
+                .cluster()
+                .filter(id -> !lineage.accepts(id) && !lineage.knows(id))
+                .isPresent();
+    }
+
+    /// Whether people have given up its data by restoring another snapshot. A plan names its snapshot and the data that
+    /// it sets aside after the same moment.
+    public boolean wasReplaced(Snapshot one) {
+        var restored = lineage.snapshots().restored().flatMap(this::named);
+        if (restored.filter(source -> position(one) == position(source)).isPresent()) {
+            return false;
+        }
+        return (restored.filter(source -> position(one) < position(source)).isPresent() && isSuperseded(one))
+                || (one.provenance().maker() == Provenance.Maker.PLAN
+                        && lineage.setAside().keySet().stream()
+                                .anyMatch(suffix ->
+                                        one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db")));
+    }
+
+    private boolean isSuperseded(Snapshot one) {
+        return one.provenance()
+                .cluster()
+                .flatMap(id -> lineage.current().filter(now -> lineage.supersedes(now, id)))
+                .isPresent();
+    }
+
+    private boolean isEmpty(Snapshot one) {
+        return one.keyCount()
+                .map(count -> count.keys() == 0)
+                .orElseGet(() -> Copy.of(one, lineage).isEmpty());
+    }
+
+    /// Whether it is of an emptied cluster, and so no better than a copy that may be from before the loss.
+    boolean isEmptiedSince(Snapshot one, Copy kept) {
+        return isEmpty(one)
+                || lossBefore(one, true)
+                        .filter(good -> good.provenance()
+                                .keysLost()
+                                .filter(lost -> lost.revision() <= kept.extent().revision())
+                                .isEmpty())
+                        .isPresent();
+    }
+
+    /// Returns the snapshot from before a loss, if this one still lacks what was lost.
+    public Optional<Snapshot> betterThan(Snapshot one) {
+        return lossBefore(one, true).map(this::beforeRecentLosses);
+    }
+
+    /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one.
+    Snapshot beforeRecentLosses(Snapshot one) {
+        return lossBefore(one, false).map(this::beforeRecentLosses).orElse(one);
+    }
+
+    private Optional<Snapshot> lossBefore(Snapshot one, boolean ofAnyAge) {
+        return heldBefore(one)
+                .filter(good -> lacks(one, good, ofAnyAge) && !isAccepted(good))
+                .findFirst()
+                .map(good -> KeyDecline.best(heldWith(good, one)));
+    }
+
+    private boolean lacks(Snapshot one, Snapshot good, boolean ofAnyAge) {
+        var lost = good.provenance().keysLost();
+        var isRecent = Duration.between(lost.map(Provenance.KeysLost::at).orElse(good.at()), one.at())
+                        .compareTo(RECENT)
+                <= 0;
+        var lacksKeys = good.keyCount()
+                .flatMap(had -> one.keyCount()
+                        .filter(has -> had.isMostlyGoneAt(has) && (isRecent || (ofAnyAge && had.isLostAt(has)))))
+                .isPresent();
+        return lacksKeys
+                || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
+    }
+
+    /// Whoever asks for a snapshot after a deletion says that it was meant.
+    private boolean isAccepted(Snapshot good) {
+        return good.provenance()
+                .keysLost()
+                .filter(lost -> newerThan(good).stream()
+                        .anyMatch(later -> later.provenance().purpose() == Provenance.Purpose.REQUESTED
+                                && later.revision() >= lost.revision()))
+                .isPresent();
+    }
+
+    /// What people have left behind by a restore is no loss.
+    private Stream<Snapshot> heldBefore(Snapshot one) {
+        return held.stream()
+                .filter(good -> position(good) > position(one))
+                .filter(good -> good.provenance().keysLost().isPresent()
+                        || !(Copy.of(good, lineage).isOutdatedBy(Copy.of(one, lineage))
+                                || isEmpty(good)
+                                || (isOfAnotherCluster(good)
+                                        && !good.provenance()
+                                                .cluster()
+                                                .equals(one.provenance().cluster()))));
+    }
+
+    private List<Snapshot> heldWith(Snapshot good, Snapshot before) {
+        var lost = good.provenance().keysLost();
+        return lost.isEmpty()
+                ? List.of(good)
+                : heldBefore(before)
+                        .filter(other -> other.provenance().keysLost().equals(lost))
+                        .toList();
+    }
+
+    /// Returns the held snapshots that whoever restores this one must hear of: the better one, and those of the last
+    /// loss.
+    public List<Snapshot> lossesBefore(Snapshot one) {
+        var last = heldBefore(one).limit(1).flatMap(good -> heldWith(good, one).reversed().stream());
+        return Stream.concat(betterThan(one).stream(), last).distinct().toList();
+    }
+
+    /// Returns the older snapshot with the most keys, if this one lacks over a tenth of them.
+    public Optional<Snapshot> fullerThan(Snapshot one) {
+        return olderThan(one)
+                .filter(older -> one.keyCount().isPresent()
+                        && !KeyDecline.hasPercent(one, 90, older)
+                        && flaw(older).isEmpty())
+                .max(Comparator.comparingLong(KeyDecline::keys));
+    }
+
+    /// Whether it is held, or has keys that may be vanishing.
+    public boolean guardsAgainstLoss(Snapshot one) {
+        return neededForTheirKeys.contains(one.fileName())
+                || named(one.fileName())
+                        .flatMap(known -> known.provenance().held())
+                        .isPresent();
+    }
+
+    public List<Snapshot> newerThan(Snapshot one) {
+        return all.subList(0, Math.max(0, position(one)));
+    }
+
+    private Stream<Snapshot> olderThan(Snapshot one) {
+        return all.stream().skip(position(one) + 1L).filter(SnapshotCatalog::isEvidence);
+    }
+
+    private int position(Snapshot one) {
+        return positions.getOrDefault(one.fileName(), -1);
+    }
+}

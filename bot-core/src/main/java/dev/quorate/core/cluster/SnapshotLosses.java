@@ -1,0 +1,113 @@
+package dev.quorate.core.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds where a cluster has lost data, from its snapshots alone.
+///
+/// A cluster that has lost its data is snapshotted like any other, and would push out the snapshots that matter. So
+/// the last one before a loss is held for good. Its revision and its keys are not enough: new data may overtake them.
+final class SnapshotLosses {
+    /// A cluster that drains this often is a queue, and a hold for each time would fill the disk.
+    private static final int MOST_GRADUAL = 5;
+
+    private final Map<String, Snapshot> held = new HashMap<>();
+    private final List<Snapshot> earlierPeaks = new ArrayList<>();
+    private final Set<Provenance.KeysLost> sinceBreak = new HashSet<>();
+    private Optional<KeyDecline> decline = Optional.empty();
+    private Optional<Snapshot> lastCounted = Optional.empty();
+
+    SnapshotLosses(List<Snapshot> oldestFirst) {
+        for (var at = 0; at < oldestFirst.size(); at++) {
+            var one = oldestFirst.get(at);
+            if (at > 0) {
+                noteBreak(oldestFirst.get(at - 1), one);
+            }
+            one.keyCount().ifPresent(count -> noteKeys(one, count));
+            if (one.provenance().held().isPresent()) {
+                endDecline();
+                one.provenance().keysLost().ifPresentOrElse(sinceBreak::add, sinceBreak::clear);
+            }
+        }
+    }
+
+    /// Returns the snapshot with the hold that was found for it, if any.
+    Snapshot marked(Snapshot one) {
+        return held.getOrDefault(one.fileName(), one);
+    }
+
+    /// The file names of those that stay until the number of keys has recovered.
+    Set<String> neededForTheirKeys() {
+        var unmatched =
+                earlierPeaks.stream().filter(peak -> !KeyDecline.hasPercent(lastCounted.orElseThrow(), 100, peak));
+        return Stream.concat(unmatched, decline.stream().flatMap(KeyDecline::needed))
+                .map(Snapshot::fileName)
+                .collect(Collectors.toSet());
+    }
+
+    private void noteBreak(Snapshot before, Snapshot after) {
+        findBreak(before, after).ifPresent(why -> {
+            if (before.provenance().purpose() != Provenance.Purpose.BEFORE_RESTORE) {
+                hold(before, why, Optional.empty());
+            }
+            endDecline();
+            sinceBreak.clear();
+        });
+    }
+
+    private static Optional<String> findBreak(Snapshot before, Snapshot after) {
+        if (after.revision() < before.revision()) {
+            return Optional.of("the revision fell from " + before.revision() + " to " + after.revision());
+        }
+        var ids = Stream.of(before, after).flatMap(one -> one.provenance().cluster().stream());
+        if (ids.distinct().count() > 1) {
+            return Optional.of("the cluster id changed");
+        }
+        return Optional.of("a CORRUPT alarm was raised")
+                .filter(_ -> after.hasCorruptAlarm() && !before.hasCorruptAlarm());
+    }
+
+    private void noteKeys(Snapshot one, KeyCount count) {
+        var isInBulk = lastCounted
+                .flatMap(Snapshot::keyCount)
+                .filter(before -> before.fellInBulkTo(count))
+                .isPresent();
+        lastCounted = Optional.of(one);
+        // One from the middle of a loss is not the start of another.
+        if (sinceBreak.stream().anyMatch(lost -> one.revision() < lost.revision())) {
+            return;
+        }
+        var toHold = decline.filter(_ -> isInBulk || sinceBreak.size() < MOST_GRADUAL)
+                .map(known -> known.lostAt(count))
+                .orElse(List.of());
+        var lost = new Provenance.KeysLost(one.revision(), one.at());
+        for (var good : toHold) {
+            hold(
+                    good,
+                    "the number of keys fell from "
+                            + good.keyCount().orElseThrow().keys() + " to " + count.keys(),
+                    Optional.of(lost));
+            sinceBreak.add(lost);
+            endDecline();
+        }
+        decline.ifPresentOrElse(known -> known.add(one), () -> decline = Optional.of(new KeyDecline(one)));
+    }
+
+    private void hold(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {
+        if (one.provenance().held().isEmpty()) {
+            held.put(one.fileName(), one.with(one.provenance().heldBecause(why, lost)));
+        }
+    }
+
+    private void endDecline() {
+        decline.map(KeyDecline::peak).ifPresent(earlierPeaks::add);
+        decline = Optional.empty();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Puts snapshots into the order in which they were taken.
+///
+/// Neither dates nor revisions are enough: a clock can be wrong, and a cluster can lose data. So each bot numbers its
+/// own snapshots. Between two series the dates decide as long as they are credible, and otherwise [Copy] does.
+record SnapshotOrder(Lineage lineage, Instant now) {
+    private record Dated(Snapshot snapshot, boolean isCredible) {}
+
+    List<Snapshot> newestFirst(List<Snapshot> snapshots) {
+        return snapshots.stream()
+                .collect(Collectors.groupingBy(this::series, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(this::inOrder)
+                .reduce(List.of(), this::merge)
+                .stream()
+                .map(Dated::snapshot)
+                .toList();
+    }
+
+    /// Snapshots without a number have only their dates, which compare among those of one kind.
+    private String series(Snapshot one) {
+        return one.provenance()
+                .sequence()
+                .map(Provenance.Sequence::series)
+                .orElseGet(() -> one.isOfAnotherTool() + "/" + one.isDatedAfter(now));
+    }
+
+    private List<Dated> inOrder(List<Snapshot> series) {
+        var sorted = series.stream()
+                .sorted(Comparator.comparingLong(SnapshotOrder::number)
+                        .thenComparing(Snapshot::at)
+                        .reversed())
+                .toList();
+        return IntStream.range(0, sorted.size())
+                .mapToObj(at -> new Dated(sorted.get(at), isCredible(sorted, at)))
+                .toList();
+    }
+
+    private boolean isCredible(List<Snapshot> series, int at) {
+        var one = series.get(at);
+        return !one.isDatedAfter(now)
+                && (at == 0 || !one.isDatedAfter(series.get(at - 1).at()))
+                && (at == series.size() - 1 || !series.get(at + 1).isDatedAfter(one.at()));
+    }
+
+    private static long number(Snapshot one) {
+        return one.provenance().sequence().map(Provenance.Sequence::number).orElse(0L);
+    }
+
+    private List<Dated> merge(List<Dated> first, List<Dated> second) {
+        var left = new ArrayDeque<>(first);
+        var right = new ArrayDeque<>(second);
+        var merged = new ArrayList<Dated>();
+        while (!left.isEmpty() && !right.isEmpty()) {
+            merged.add((isLater(right.getFirst(), left.getFirst()) ? right : left).removeFirst());
+        }
+        merged.addAll(left);
+        merged.addAll(right);
+        return merged;
+    }
+
+    private boolean isLater(Dated one, Dated other) {
+        var byDate = one.snapshot.at().isAfter(other.snapshot.at());
+        // The date of another tool's file is only the latest at which it can have been taken.
+        if (one.isCredible && other.isCredible && !(byDate ? one : other).snapshot.isOfAnotherTool()) {
+            return byDate;
+        }
+        var ours = Copy.of(one.snapshot, lineage);
+        var theirs = Copy.of(other.snapshot, lineage);
+        return ours.isAheadOf(theirs)
+                || (!theirs.isAheadOf(ours) && (one.isCredible == other.isCredible ? byDate : one.isCredible));
+    }
+}

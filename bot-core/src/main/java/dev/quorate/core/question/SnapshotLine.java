@@ -1,0 +1,81 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberAgreement;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/// What `snapshots` says of one snapshot.
+record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState seen) {
+    String text() {
+        var sentences = new StringJoiner(" ");
+        sentences.add("`" + snapshot.fileName() + "`: " + snapshot.ageInWords(seen.at()) + ", "
+                + DatabaseSize.of(snapshot.bytes()) + ", revision " + snapshot.revision()
+                + snapshot.keyCount().map(count -> ", " + count.words()).orElse("") + otherId() + ".");
+        snapshot.provenance()
+                .agreement()
+                .filter(found -> found.voters() > 1)
+                .map(SnapshotLine::agreement)
+                .ifPresent(sentences::add);
+        sentences.add(snapshot.proof().map(this::proof).orElse("Not drilled.")).add(places());
+        snapshot.login().sentence().ifPresent(sentences::add);
+        snapshot.provenance().held().ifPresent(why -> sentences.add("I keep it, because afterwards " + why + "."));
+        catalog.flaw(snapshot)
+                .filter(flaw -> flaw != SnapshotCatalog.Flaw.DAMAGED)
+                .ifPresent(flaw -> sentences.add("Note that " + flaw.clause() + "."));
+        return sentences.toString();
+    }
+
+    private String otherId() {
+        var usual = seen.lineage()
+                .current()
+                .or(() -> catalog.all().getFirst().provenance().cluster());
+        return snapshot.provenance()
+                .cluster()
+                .filter(id -> !usual.equals(Optional.of(id)))
+                .map(id -> ", cluster " + id)
+                .orElse("");
+    }
+
+    private static String agreement(MemberAgreement found) {
+        if (found.isMajority()) {
+            return found.agreeing() + " of " + found.voters() + " voters agreed"
+                    + (found.differing().isEmpty()
+                            ? "."
+                            : ", and " + found.differing().size() + " differed.");
+        }
+        return found.isDisputed()
+                ? "The voters differed, and no majority had this data."
+                : "Not compared with a majority.";
+    }
+
+    private String proof(Proof proof) {
+        var when = Snapshot.since(proof.at(), seen.at()) + " ago";
+        if (!catalog.isOnDisk(snapshot) && proof.kind() != Proof.Kind.DAMAGED) {
+            return "By its note, it was " + proof.kind().word() + " " + when + ".";
+        }
+        var verdict = switch (proof.kind()) {
+            case RESTORED -> "Restored ";
+            case READ -> "Only read ";
+            case DAMAGED -> "Found damaged ";
+        };
+        return verdict + when + ": " + proof.detail() + ".";
+    }
+
+    private String places() {
+        if (snapshot.copy().isEmpty()) {
+            return "Only on my disk.";
+        }
+        var place = snapshot.copy().get();
+        var isChecked = seen.schedule().offSite().isPresent()
+                && !seen.schedule().faults().containsKey(ScheduleState.Fault.COPY);
+        if (catalog.isOnDisk(snapshot)) {
+            return isChecked ? "On my disk and in " + place + "." : "On my disk, and last seen in " + place + ".";
+        }
+        return (isChecked ? "Only in " : "Not on my disk, and last seen in ") + place + ".";
+    }
+}
