@@ -171,3 +171,24 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateCertificateExpires", job="quorate", cluster="eu", kind="peer_port"}', value: 1}
           - {labels: '{alertname="QuorateRestoreNotProven", job="quorate", cluster="eu"}', value: 1}
+
+  - name: members that differ are urgent, late snapshots and old copies are not, and a note is no alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="quorate", instance="a"}', values: 1x70}
+      - {series: 'quorate_ready{job="quorate", instance="a"}', values: 1x70}
+      - {series: 'quorate_findings{job="quorate", cluster="eu", code="snapshot-members-differ", severity="critical"}', values: 1x5}
+      - {series: 'quorate_findings{job="quorate", cluster="eu", code="snapshot-late", severity="warning"}', values: 1x70}
+      - {series: 'quorate_findings{job="quorate", cluster="us", code="snapshot-damaged", severity="note"}', values: 1x70}
+      - {series: 'quorate_last_offsite_snapshot_timestamp_seconds{job="quorate", cluster="eu"}', values: -691200x70}
+      - {series: 'quorate_last_offsite_snapshot_timestamp_seconds{job="quorate", cluster="us"}', values: 0x70}
+    promql_expr_test:
+      - eval_time: 2m
+        expr: *firing
+        exp_samples:
+          - {labels: '{alertname="QuorateMembersDiffer", job="quorate", cluster="eu"}', value: 1}
+      - eval_time: 61m
+        expr: *firing
+        exp_samples:
+          - {labels: '{alertname="QuorateSnapshotTrouble", job="quorate", cluster="eu", code="snapshot-late"}', value: 1}
+          - {labels: '{alertname="QuorateOffSiteCopyOld", job="quorate", cluster="eu"}', value: 1}

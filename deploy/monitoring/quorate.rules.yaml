@@ -79,3 +79,22 @@ groups:
         labels: {severity: warning, origin: quorate}
         annotations:
           summary: No snapshot of {{ $labels.cluster }} was restored in a drill for 8 days. Ask Quorate for `snapshots`.
+      # These findings leave the cluster's state at `healthy`. The bot knows the schedule, so no age is set here.
+      - alert: QuorateSnapshotTrouble
+        expr: max by (job, cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster) quorate_cluster_quiet == 1
+        for: 15m
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: The snapshots of {{ $labels.cluster }} need attention ({{ $labels.code }}). Ask Quorate to `diagnose`.
+      - alert: QuorateOffSiteCopyOld
+        expr: time() - max by (job, cluster) (quorate_last_offsite_snapshot_timestamp_seconds) > 8 * 86400
+        for: 1h
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: The newest off-site snapshot of {{ $labels.cluster }} is over 8 days old. Ask Quorate for `snapshots`.
+      - alert: QuorateMembersDiffer
+        expr: max by (job, cluster) (quorate_findings{code=~"data-differs|snapshot-members-differ"}) > 0 unless on (job, cluster) quorate_cluster_quiet == 1
+        for: 1m
+        labels: {severity: critical, origin: quorate}
+        annotations:
+          summary: The members of {{ $labels.cluster }} hold different data. Ask Quorate to `diagnose`.

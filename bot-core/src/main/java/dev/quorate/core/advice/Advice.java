@@ -1,5 +1,6 @@
 package dev.quorate.core.advice;
 
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -40,7 +41,9 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
 
     private Optional<String> where(Finding finding) {
         var others = findings.stream()
-                .filter(other -> other.matters() && !other.subject().equals(finding.subject()));
+                .filter(other -> other.matters()
+                        && !Findings.isFromSnapshots(other)
+                        && !other.subject().equals(finding.subject()));
         return finding.subject() instanceof Subject.Host(var host)
                         && others.anyMatch(other -> !other.cures().equals(finding.cures()))
                 ? FindingText.alsoNeededOn(finding, findings).or(() -> Optional.of("Begin with " + host + "."))

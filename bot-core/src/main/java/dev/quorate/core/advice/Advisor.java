@@ -41,7 +41,9 @@ public final class Advisor {
         var checked = found.stream()
                 .map(finding -> finding.withCures(working(finding.cures())))
                 .toList();
+        var needsRepair = found.stream().anyMatch(finding -> finding.matters() && !Findings.isFromSnapshots(finding));
         var curable = IntStream.range(0, found.size())
+                .filter(at -> !(needsRepair && Findings.isFromSnapshots(found.get(at))))
                 .filter(at ->
                         found.get(at).matters() && !checked.get(at).cures().isEmpty())
                 .boxed()

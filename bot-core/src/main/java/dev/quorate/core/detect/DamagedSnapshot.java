@@ -31,7 +31,7 @@ final class DamagedSnapshot implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.snapshots().stream()
+        return seen.catalog().all().stream()
                 .limit(1)
                 .filter(newest -> newest.is(Proof.Kind.DAMAGED))
                 .map(newest -> finding(newest, seen))
@@ -42,8 +42,9 @@ final class DamagedSnapshot implements Detector {
         var proof = damaged.proof().orElseThrow();
         return DAMAGED.inCluster("My newest snapshot is damaged.")
                 .shownBy(Clue.read(proof.at(), damaged.fileName() + ": " + proof.detail()))
-                .meaning(seen.snapshot()
-                        .map(usable -> "The newest usable one is " + usable.age(seen.at()) + " old.")
+                .meaning(seen.catalog()
+                        .latest()
+                        .map(usable -> "The newest usable one is " + usable.ageInWords(seen.at()) + ".")
                         .orElse("I have no usable one."))
                 .curedBy(
                         seen.health() instanceof ClusterHealth.Clear

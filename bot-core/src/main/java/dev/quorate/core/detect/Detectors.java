@@ -32,6 +32,11 @@ public final class Detectors {
                 .toList();
     }
 
+    /// Not among `all`, because no repair may depend on them.
+    static List<Detector> ofSnapshots() {
+        return List.of(new DifferedAtSnapshot(), new SnapshotFaults());
+    }
+
     private static List<Detector> ofRunsAndCopies() {
         return List.of(new OwnRun(), new MissingData(), new DifferentData(), new FewMembers(), new UncheckedHost());
     }

@@ -25,7 +25,8 @@ public final class Findings {
     /// Every code that a finding can have.
     public static List<Code> codes() {
         return Stream.concat(
-                        Detectors.all().stream().flatMap(detector -> detector.codes().stream()),
+                        Stream.concat(Detectors.all().stream(), Detectors.ofSnapshots().stream())
+                                .flatMap(detector -> detector.codes().stream()),
                         Stream.of(
                                 LostQuorum.HIDDEN,
                                 LostQuorum.WAITING,
@@ -59,13 +60,44 @@ public final class Findings {
                 .toList();
     }
 
-    /// Whether all voters are up and nothing is wrong.
+    /// Like `in`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `in`, so a late
+    /// snapshot cannot block or change a repair.
+    public static List<Finding> withSnapshots(ClusterState seen) {
+        var found = in(seen);
+        // After a mass deletion, `save snapshot` would declare that it was meant.
+        var needsRepair = found.stream().anyMatch(Finding::matters);
+        var snapshots = Detectors.ofSnapshots().stream()
+                .flatMap(detector -> detector.in(seen).stream())
+                .map(finding -> needsRepair && isSnapshotWarning(finding)
+                        ? finding.withCures(byHand(finding.cures()))
+                        : finding);
+        return Stream.concat(found.stream(), snapshots)
+                .sorted(Comparator.comparing(finding -> !finding.matters()))
+                .toList();
+    }
+
+    /// Whether only `withSnapshots` returns it.
+    public static boolean isFromSnapshots(Finding finding) {
+        return isSnapshotWarning(finding) || finding.code().equals(DifferedAtSnapshot.CODE);
+    }
+
+    /// Whether it is about the backups, and says nothing against etcd.
+    public static boolean isSnapshotWarning(Finding finding) {
+        return SnapshotFaults.CODES.contains(finding.code());
+    }
+
+    /// Whether something other than the backups is wrong now.
+    public static boolean affectsHealth(Finding finding) {
+        return finding.matters() && !isSnapshotWarning(finding);
+    }
+
+    /// Whether all voters are up and nothing is wrong with etcd.
     public static boolean areHealthy(ClusterState seen, List<Finding> findings) {
         return seen.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().healthy() == clear.quorum().voters()
                 && clear.alarms().isEmpty()
                 && clear.learners().isEmpty()
-                && findings.stream().noneMatch(Finding::matters);
+                && findings.stream().noneMatch(Findings::affectsHealth);
     }
 
     /// Returns the hosts whose members are being defragmented.

@@ -112,6 +112,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 watching,
                 new Surroundings(
                         remembering,
+                        name -> asks.snapshots().state(name),
                         name -> OpenRuns.of(name, ledger),
                         name -> rooms.queue(name).orElseThrow().plannedEffects(),
                         planning::of,

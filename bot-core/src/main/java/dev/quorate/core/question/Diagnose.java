@@ -67,7 +67,7 @@ public record Diagnose() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var host = member.flatMap(target -> NamedHost.in(seen, target));
-        var shown = new Advisor(planner, seen).on(about(host, Findings.in(seen)));
+        var shown = new Advisor(planner, seen).on(about(host, Findings.withSnapshots(seen)));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
@@ -87,8 +87,8 @@ public record Diagnose() implements Question {
     @Override
     public Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
-        var before = Findings.in(first);
-        var advice = new Advisor(planner, second).advice();
+        var before = Findings.withSnapshots(first);
+        var advice = new Advisor(planner, second).on(Findings.withSnapshots(second));
         var all = advice.findings();
         var fresh = all.stream()
                 .filter(finding -> finding.matters()
@@ -109,7 +109,8 @@ public record Diagnose() implements Question {
     /// Whether the first look leaves the question open, and there is somebody to measure.
     private static boolean isOpen(ClusterState seen, List<Finding> findings) {
         return !seen.answered().isEmpty()
-                && findings.stream().noneMatch(finding -> finding.matters() && finding.layer() != Layer.UNKNOWN);
+                && findings.stream()
+                        .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);
     }
 
     /// Puts the named host's findings before those of other hosts. What concerns all keeps its place, because its cure
@@ -117,6 +118,7 @@ public record Diagnose() implements Question {
     private static List<Finding> about(Optional<Address> host, List<Finding> all) {
         return all.stream()
                 .sorted(Comparator.comparing((Finding finding) -> !finding.matters())
+                        .thenComparing(Findings::isFromSnapshots)
                         .thenComparing(finding -> host.isPresent()
                                 && finding.subject() instanceof Subject.Host
                                 && !finding.isOn(host.get())
@@ -130,7 +132,8 @@ public record Diagnose() implements Question {
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
         for (var finding : findings) {
-            if (findings.stream().noneMatch(Finding::matters)) {
+            if (findings.stream().noneMatch(Findings::affectsHealth)
+                    && !advice.first().equals(Optional.of(finding))) {
                 rows.add(Report.Row.GAP);
                 rows.addAll(
                         told.add(finding.code())

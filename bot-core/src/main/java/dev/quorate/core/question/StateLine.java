@@ -87,7 +87,7 @@ public final class StateLine {
         var paused = Findings.defragmenting(findings);
         if (paused.size() == 1
                 && quorum.healthy() + 1 == quorum.voters()
-                && findings.stream().noneMatch(Finding::matters)) {
+                && findings.stream().noneMatch(Findings::affectsHealth)) {
             return " is up, and " + paused.getFirst() + " is being defragmented. The other members serve.";
         }
         return " is " + word(seen, clear, findings) + ": " + count + reserve;
@@ -107,6 +107,11 @@ public final class StateLine {
         if (findings.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD)) {
             return "up, but slow";
         }
-        return Findings.areHealthy(seen, findings) ? "healthy" : "up, but needs attention";
+        if (!Findings.areHealthy(seen, findings)) {
+            return "up, but needs attention";
+        }
+        return findings.stream().anyMatch(Findings::isSnapshotWarning)
+                ? "healthy, but its snapshots need attention"
+                : "healthy";
     }
 }

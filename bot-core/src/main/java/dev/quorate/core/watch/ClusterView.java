@@ -35,7 +35,7 @@ public record ClusterView(
         DOWN,
         /// The bot cannot see the cluster, or has not looked yet.
         UNKNOWN,
-        /// It serves, and a member is down or a finding matters.
+        /// It serves, and a member is down or a finding matters. Warnings about snapshots do not count.
         DEGRADED,
         HEALTHY;
 

@@ -9,6 +9,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.Diagnose;
 import java.time.Duration;
 import java.util.Collections;
@@ -44,13 +45,26 @@ final class Explanations {
         return examined.filter(closer -> !Sight.isWhole(sight.seen())
                         && sight.seen().exam().underWay().isEmpty()
                         && closer.signs().equals(sight.signs()))
-                .map(Examined::advice)
+                .map(closer -> new Advice(
+                        Stream.concat(
+                                        closer.advice().findings().stream(),
+                                        sight.findings().stream().filter(Findings::isFromSnapshots))
+                                .toList(),
+                        closer.advice().first()))
                 .orElseGet(() ->
                         new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
     }
 
     /// Empty if the closer look does not bear the trouble out, or is worth waiting for.
     Optional<Explanation> of(Incidents.Question question, Sight sight) throws InterruptedException {
+        var own = about(question.topic(), sight.findings());
+        // The hosts know nothing of snapshots.
+        if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
+            var found = new Advisor(Planner.NONE, sight.seen()).on(own);
+            return Optional.of(Explanation.of(
+                    question.trouble(),
+                    Diagnose.of(sight.seen(), sight.findings(), found).about(own)));
+        }
         var plan = sight.seen()
                 .exam()
                 .underWay()

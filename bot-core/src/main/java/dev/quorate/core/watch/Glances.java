@@ -88,6 +88,10 @@ final class Glances {
         return around.clock().elapsed().minus(sampleDue).compareTo(UNDER_LOAD) > 0;
     }
 
+    private boolean hasScheduleChanged(ClusterState known) {
+        return !around.schedules().apply(known.name()).equals(known.schedule());
+    }
+
     private boolean hasLost() {
         return last.filter(before -> !before.losses().isEmpty()).isPresent();
     }
@@ -123,7 +127,10 @@ final class Glances {
             var isUnderLoad =
                     sight.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
             sampleDue = now.plus(isUnderLoad ? UNDER_LOAD : pacing.betweenSamples());
-        } else if (changed || last.isEmpty() || hasLost()) {
+        } else if (changed
+                || last.isEmpty()
+                || hasLost()
+                || hasScheduleChanged(last.get().seen())) {
             var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
             sight = renewed(glance, runs, signs, known, false);
         } else {
@@ -141,6 +148,7 @@ final class Glances {
                         glance.endpoints(),
                         List.of(),
                         cluster.etcd().snapshots())
+                .with(around.schedules().apply(glance.name()))
                 .with(new Examination(Map.of(), vitals, runs));
         history.note(read, sampled);
         history.noteLeaderAndAlarms(read);
@@ -148,7 +156,8 @@ final class Glances {
             history.noteKeys(read).ifPresent(fall -> noteDeletion(read, fall));
         }
         var seen = withPast(read);
-        return sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+        return sight(
+                seen, Findings.withSnapshots(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
     }
 
     /// A record that cannot be read must not hide an outage.
@@ -215,6 +224,7 @@ final class Glances {
         var seen = new ClusterState(known.name(), glance.at(), glance.endpoints(), List.of(), known.snapshots())
                 .with(known.before())
                 .with(known.lineage())
+                .with(known.schedule())
                 .with(known.exam());
         history.note(seen, false);
         return sight(seen, before.findings(), before.signs(), before.defragmenting());

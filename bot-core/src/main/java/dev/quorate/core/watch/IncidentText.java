@@ -56,7 +56,9 @@ final class IncidentText {
         rows.add(Report.Row.command("diagnose"));
         return Report.of(rows)
                 .about(sight.findings().stream()
-                        .filter(finding -> finding.matters() && !(finding.subject() instanceof Subject.Host))
+                        .filter(finding -> finding.matters()
+                                && !Findings.isFromSnapshots(finding)
+                                && !(finding.subject() instanceof Subject.Host))
                         .map(finding -> finding.withCures(List.of()))
                         .toList())
                 .offering(List.of("diagnose"));

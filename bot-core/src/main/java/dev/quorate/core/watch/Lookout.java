@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
 /// Watches one cluster. One thread calls `round`; any may ask for the view or bring alerts.
 final class Lookout implements Incidents.Explainer {
 
+    /// The schedule tries again within five minutes, and the snapshot takes its time.
+    private static final Duration CATCHING_UP = Duration.ofMinutes(10);
+
     private final ClusterReader cluster;
     private final Watch.Common common;
     private final History history;
@@ -39,6 +42,7 @@ final class Lookout implements Incidents.Explainer {
     private List<Firing> checked = List.of();
 
     private Set<Topic> found = Set.of();
+    private Optional<Duration> lastOutage = Optional.empty();
 
     Lookout(ClusterReader cluster, Watch.Common common, Duration firstSample) {
         this.cluster = cluster;
@@ -106,6 +110,7 @@ final class Lookout implements Incidents.Explainer {
         if (isCutOffWithOthers(troubles)) {
             troubles.replaceAll((_, trouble) -> trouble.excused());
         }
+        excuseSnapshotAfterOutage(troubles, elapsed);
         addAlerts(troubles, firing, judge);
         Predicate<Topic> muted = topic ->
                 quietUntil.isPresent() || !(common.settings().speaksOf(name()) || isAlerted(topic, firing, judge));
@@ -117,6 +122,21 @@ final class Lookout implements Incidents.Explainer {
                 .filter(trouble -> !trouble.marks().isEmpty())
                 .isPresent();
         return nextRound(due, took, isUnwell);
+    }
+
+    /// Who was told of an outage needs no second message on the snapshots that it has cost.
+    private void excuseSnapshotAfterOutage(Map<Topic, Trouble> troubles, Duration elapsed) {
+        var members = troubles.get(Topic.MEMBERS);
+        if (members != null
+                && members.marks().keySet().stream().anyMatch(Marks::isOutage)
+                && messages.of(Topic.MEMBERS).filter(Incident::isOpen).isPresent()) {
+            lastOutage = Optional.of(elapsed);
+        }
+        if (lastOutage
+                .filter(then -> elapsed.minus(then).compareTo(CATCHING_UP) < 0)
+                .isPresent()) {
+            troubles.computeIfPresent(Topic.LATE_SNAPSHOT, (_, late) -> late.excused());
+        }
     }
 
     /// While a call is in sight, further looks tell one fault that lasts from two short ones. None may delay the one

@@ -3,6 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
@@ -17,12 +18,14 @@ import java.util.function.UnaryOperator;
 /// All that the watch can reach besides the clusters. Nothing here starts a plan.
 ///
 /// - `remembering`: adds to a look how far the cluster's data once went
+/// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every look, and never waits
 /// - `runs`: the open plans of a cluster
 /// - `planned`: what its run explains at this moment
 /// - `planners`: tell which advice would be refused
 /// - `rooms`: takes a notice for a place
 public record Surroundings(
         UnaryOperator<ClusterState> remembering,
+        Function<ClusterName, ScheduleState> schedules,
         Function<ClusterName, List<OpenRun>> runs,
         Function<ClusterName, PlannedEffects> planned,
         Function<Inventory, Planner> planners,

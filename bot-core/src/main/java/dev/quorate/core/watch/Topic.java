@@ -16,6 +16,12 @@ record Topic(String name) {
 
     static final Topic LATE = new Topic("late");
     static final Topic DELETED_KEYS = new Topic("keys-deleted");
+    static final Topic DIFFERENT_DATA = new Topic("data-differs");
+    static final Topic LATE_SNAPSHOT = new Topic("snapshot-late");
+
+    boolean isAboutSnapshots() {
+        return name.startsWith("snapshot-");
+    }
 
     /// Whether it is about the data as a whole, which any member with a quorum shows.
     boolean isAboutData() {
@@ -27,6 +33,9 @@ record Topic(String name) {
         var code = finding.code().id();
         if (Findings.isLostData(finding)) {
             return MEMBERS;
+        }
+        if (code.equals("snapshot-members-differ")) {
+            return DIFFERENT_DATA;
         }
         if (finding.layer() == Layer.LOAD) {
             return LOAD;

@@ -47,7 +47,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         return topic.equals(Topic.MEMBERS)
                 || topic.equals(AlertText.OTHER)
                 || Sight.isWhole(sight.seen())
-                || (topic.isAboutData() && isClear());
+                || ((topic.isAboutData() || topic.isAboutSnapshots()) && isClear());
     }
 
     /// The causes of a member's absence belong to the message on that member.
@@ -80,15 +80,16 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         return all;
     }
 
-    /// A run's thread and the snapshots' schedule speak for themselves. Of the notes, only the end of a certificate
-    /// turns into an outage by waiting.
+    /// A run's thread speaks for itself. Of the notes, only the end of a certificate turns into an outage by waiting.
     static boolean counts(Finding finding) {
-        return (finding.matters() || CertificateEnd.isDue(finding))
-                && !Findings.isOwnRun(finding)
-                && !finding.code().id().startsWith("snapshot-");
+        return (finding.matters() || CertificateEnd.isDue(finding)) && !Findings.isOwnRun(finding);
     }
 
     private Trouble of(Topic topic, List<Finding> findings) {
+        if (topic.isAboutSnapshots()) {
+            // The schedule has waited already, and nobody needs to get up for it.
+            return new Trouble(Map.of(topic.name(), Duration.ZERO), topic.name(), false);
+        }
         var marks = new TreeMap<String, Duration>();
         for (var finding : findings) {
             if (topic.equals(Topic.LOAD)) {
@@ -105,8 +106,11 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                         .forEach(left -> marks.put(
                                 finding.code().id() + "/" + finding.subject().word() + "/" + left, LASTING));
             } else {
+                var kind = topic.equals(Topic.DIFFERENT_DATA)
+                        ? topic.name()
+                        : finding.code().id();
                 marks.put(
-                        finding.code().id() + "/" + finding.subject().word() + "/"
+                        kind + "/" + finding.subject().word() + "/"
                                 + finding.severity().word(),
                         finding.severity() == Severity.CRITICAL ? brief : LASTING);
             }

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.ClusterView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +94,35 @@ final class PageContentTest {
         assertThat(alice.get("/clusters/prod").body())
                 .contains("no answer from")
                 .doesNotContain(">down");
+    }
+
+    @Test
+    void snapshots_that_are_off_site_held_or_misdated_are_shown_as_such() {
+        var view = stage.look("prod");
+        var now = stage.clock.now();
+        var copies = new ArrayList<Snapshot>();
+        for (var days = -1; days < 8; days++) {
+            copies.add(new Snapshot(now.minus(Duration.ofDays(days)), days + ".db", 1, "", 20 - days));
+        }
+        copies.add(new Snapshot(now.minus(Duration.ofDays(9)), "good.db", 1, "", 5)
+                .with(Provenance.OF_A_PLAN.counted(new KeyCount(5, 1200)).heldBecause("most keys were deleted")));
+        var schedule = new ScheduleState(Optional.of(new ScheduleState.OffSite("/mnt", now, copies)), Map.of());
+        stage.show(new ClusterView(
+                view.inventory(),
+                false,
+                view.seen().map(seen -> seen.with(schedule)),
+                view.headline(),
+                view.advice(),
+                Past.NONE,
+                Optional.empty()));
+
+        assertThat(alice.get("/clusters/prod").body())
+                .contains(
+                        "Dated in the future",
+                        "good.db",
+                        "1,200 keys, only off-site",
+                        "most keys were deleted",
+                        "3 older snapshots");
     }
 
     @Test

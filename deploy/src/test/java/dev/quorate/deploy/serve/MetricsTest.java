@@ -84,6 +84,7 @@ final class MetricsTest {
         try (var bot = new MonitoredBot(folder, "")) {
             bot.seconds(10);
             var snapshots = List.of(
+                    RichViews.snapshot(bot.clock.now().getEpochSecond() + 86_400, Proof.Kind.RESTORED),
                     RichViews.snapshot(3000, Proof.Kind.DAMAGED),
                     RichViews.snapshot(2000, Proof.Kind.READ),
                     RichViews.snapshot(1000, Proof.Kind.RESTORED));
@@ -100,6 +101,8 @@ final class MetricsTest {
             assertThat(bot.metrics())
                     .contains(
                             "quorate_last_snapshot_timestamp_seconds{cluster=\"lab\"} 2000.0",
+                            "quorate_last_offsite_snapshot_timestamp_seconds{cluster=\"lab\"} 2000.0",
+                            "quorate_latest_snapshot_keys{cluster=\"lab\"} 40.0",
                             "quorate_last_proven_restore_timestamp_seconds{cluster=\"lab\"} 1005.0",
                             "quorate_outbox_wait_seconds{chat=\"slack\"} 10.0",
                             "quorate_outbox_messages{chat=\"slack\"} 3.0",

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
@@ -41,7 +42,10 @@ final class RichViews {
     static Snapshot snapshot(long second, Proof.Kind proof) {
         var at = Instant.ofEpochSecond(second);
         return new Snapshot(at, "/s/" + second, 1, "", 1)
-                .with(Provenance.OF_A_PLAN.with(new Proof(proof, at.plusSeconds(5), "")));
+                .with(Provenance.OF_A_PLAN
+                        .copiedTo("/mnt")
+                        .counted(new KeyCount(1, 40))
+                        .with(new Proof(proof, at.plusSeconds(5), "")));
     }
 
     static ClusterView of(ClusterView view, String name, CertificateChain shown, List<Snapshot> snapshots) {

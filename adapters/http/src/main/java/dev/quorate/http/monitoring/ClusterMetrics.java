@@ -5,8 +5,10 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.watch.ClusterView;
-import java.util.Comparator;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,10 +20,13 @@ import java.util.stream.Stream;
 /// the configuration bounds the number of series.
 final class ClusterMetrics {
 
+    private static final Duration SKEW = Duration.ofMinutes(1);
+
     private final Families out;
     private final List<Row> rows;
 
-    private record Row(ClusterView view, ClusterView.State state, Optional<Quorum> quorum) {
+    private record Row(
+            ClusterView view, ClusterView.State state, Optional<Quorum> quorum, Optional<SnapshotCatalog> catalog) {
 
         static Row of(ClusterView view) {
             return new Row(
@@ -30,11 +35,23 @@ final class ClusterMetrics {
                     view.seen()
                             .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
                                     ? Optional.of(clear.quorum())
-                                    : Optional.empty()));
+                                    : Optional.empty()),
+                    view.seen().map(ClusterState::catalog));
         }
 
         Stream<Snapshot> snapshots() {
-            return view.seen().stream().flatMap(seen -> seen.snapshots().stream());
+            return catalog.stream().flatMap(all -> all.sound().filter(one -> !all.isOfAnotherCluster(one)));
+        }
+
+        /// A date in the future would silence every alert on the age. So would no sample, so it is 0 if all dates are.
+        Optional<Instant> firstCredible(Stream<Instant> newestFirst) {
+            var times = newestFirst.toList();
+            return view.seen()
+                    .filter(_ -> !times.isEmpty())
+                    .map(seen -> times.stream()
+                            .filter(time -> !time.isAfter(seen.at().plus(SKEW)))
+                            .findFirst()
+                            .orElse(Instant.EPOCH));
         }
     }
 
@@ -122,20 +139,38 @@ final class ClusterMetrics {
         gauge(
                 "quorate_last_snapshot_timestamp_seconds",
                 "When the newest snapshot was taken that is not known to be damaged.",
-                (row, to) -> row.snapshots()
-                        .filter(one -> !one.is(Proof.Kind.DAMAGED))
-                        .map(Snapshot::at)
-                        .max(Comparator.naturalOrder())
+                (row, to) ->
+                        row.firstCredible(row.snapshots().map(Snapshot::at)).ifPresent(to::time));
+        gauge(
+                "quorate_last_offsite_snapshot_timestamp_seconds",
+                "When the newest snapshot was taken that has an off-site copy.",
+                (row, to) -> row.firstCredible(row.snapshots()
+                                .filter(one -> one.copy().isPresent())
+                                .map(Snapshot::at))
                         .ifPresent(to::time));
         gauge(
                 "quorate_last_proven_restore_timestamp_seconds",
                 "When a drill last restored a real etcd from a snapshot that is still kept.",
-                (row, to) -> row.snapshots()
-                        .filter(one -> one.is(Proof.Kind.RESTORED))
-                        .flatMap(one -> one.proof().stream())
-                        .map(Proof::at)
-                        .max(Comparator.naturalOrder())
+                (row, to) -> row.firstCredible(row.snapshots()
+                                .filter(one -> one.is(Proof.Kind.RESTORED)
+                                        && row.catalog().orElseThrow().isOnDisk(one))
+                                .flatMap(one -> one.proof().stream())
+                                .map(Proof::at))
                         .ifPresent(to::time));
+        gauge(
+                "quorate_latest_snapshot_keys",
+                "The keys in the snapshot that `latest` means. Absent until they are counted.",
+                (row, to) -> row.catalog()
+                        .flatMap(SnapshotCatalog::latest)
+                        .flatMap(Snapshot::keyCount)
+                        .ifPresent(count -> to.add((double) count.keys())));
+        gauge(
+                "quorate_held_snapshots",
+                "Snapshots that retention keeps because data was lost after them.",
+                (row, to) -> row.catalog()
+                        .ifPresent(all -> to.add((double) all.sound()
+                                .filter(one -> one.provenance().held().isPresent())
+                                .count())));
     }
 
     private void ofLook(String name, String help, BiConsumer<ClusterState, Families.Samples> measure) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Figures;
@@ -16,6 +17,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
@@ -62,13 +64,16 @@ record ClusterPage(
     /// Lines for a shell are left to the chat: they can hold a unit's settings, and a veiled command is another one.
     record Advice(Words words, String command, boolean hasShellLines) {}
 
-    record Saved(String file, String age, String size, String revision, Badge badge, String copy) {}
+    record Saved(
+            String file, String age, String size, String revision, Badge badge, String facts, List<String> remarks) {}
 
     record Certificate(String where, String what, String name, String until, Badge badge) {}
 
     static ClusterPage of(ClusterView view, List<RunIndex.Run> runs, Instant now) {
         var name = view.inventory().name();
-        var snapshots = view.seen().map(ClusterState::snapshots).orElse(List.of());
+        var catalog = view.seen().map(ClusterState::catalog);
+        var snapshots = catalog.map(all -> saved(all, now)).orElse(List.of());
+        var older = catalog.map(all -> all.all().size()).orElse(0) - snapshots.size();
         return new ClusterPage(
                 name.value(),
                 Badge.of(view.state()),
@@ -86,17 +91,12 @@ record ClusterPage(
                         .toList(),
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 History.of(view.past(), now),
-                snapshots.stream()
-                        .limit(MOST_SNAPSHOTS)
-                        .map(snapshot -> saved(snapshot, now))
-                        .toList(),
-                Snapshot.lastRestored(snapshots)
+                snapshots,
+                catalog.flatMap(SnapshotCatalog::lastRestored)
                         .flatMap(Snapshot::proof)
                         .map(proof -> Words.span(proof.at(), now) + " ago")
                         .orElse(""),
-                snapshots.size() > MOST_SNAPSHOTS
-                        ? Words.count(snapshots.size() - MOST_SNAPSHOTS, "older snapshot")
-                        : "",
+                older > 0 ? Words.count(older, "older snapshot") : "",
                 view.seen().map(CertificateEnd::in).orElse(List.of()).stream()
                         .map(one -> certificate(one, now))
                         .toList(),
@@ -150,8 +150,35 @@ record ClusterPage(
                 : parts[0] + " on " + cluster + (parts.length == 2 ? parts[1] : "");
     }
 
-    private static Saved saved(Snapshot snapshot, Instant now) {
+    /// The newest, and the older ones that somebody would restore.
+    private static List<Saved> saved(SnapshotCatalog catalog, Instant now) {
+        var latest = catalog.latest();
+        var wanted = catalog.all().stream()
+                .skip(MOST_SNAPSHOTS)
+                .filter(one -> one.provenance().held().isPresent() || latest.equals(Optional.of(one)))
+                .limit(MOST_SNAPSHOTS);
+        return Stream.concat(catalog.all().stream().limit(MOST_SNAPSHOTS), wanted)
+                .map(one -> saved(one, catalog, now))
+                .toList();
+    }
+
+    private static Saved saved(Snapshot snapshot, SnapshotCatalog catalog, Instant now) {
+        var keys = snapshot.keyCount()
+                .map(count -> String.format(Locale.ROOT, count.keys() == 1 ? ", %,d key" : ", %,d keys", count.keys()))
+                .orElse("");
+        var isOnDisk = catalog.isOnDisk(snapshot);
+        var place = snapshot.copy()
+                .map(_ -> isOnDisk ? ", has an off-site copy" : ", only off-site")
+                .orElse("");
+        var remarks = Stream.of(
+                        snapshot.provenance().held().map(why -> "I keep it, because afterwards " + why + "."),
+                        catalog.flaw(snapshot).map(flaw -> "Take care: " + flaw.clause() + "."),
+                        snapshot.login().sentence())
+                .flatMap(Optional::stream)
+                .toList();
+        // The note beside a copy proves nothing.
         var proof = snapshot.proof()
+                .filter(known -> isOnDisk || known.kind() == Proof.Kind.DAMAGED)
                 .map(Proof::kind)
                 .map(kind -> new Badge(
                         switch (kind) {
@@ -162,11 +189,12 @@ record ClusterPage(
                         kind.word()));
         return new Saved(
                 snapshot.fileName(),
-                Words.span(snapshot.at(), now),
+                snapshot.isDatedAfter(now) ? "Dated in the future" : Words.span(snapshot.at(), now) + " old",
                 Figures.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
                 proof.orElse(new Badge(Badge.IDLE, "not tested")),
-                snapshot.copy().isPresent() ? "has a second copy" : "");
+                keys + place,
+                remarks);
     }
 
     private static Certificate certificate(CertificateEnd one, Instant now) {

@@ -1,0 +1,116 @@
+package dev.quorate.core.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.MemberAgreement;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.question.Diagnose;
+import dev.quorate.core.question.Health;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class SnapshotFindingsTest {
+    private static final ScheduleState LATE =
+            new ScheduleState(Optional.empty(), Map.of(ScheduleState.Fault.LATE, "my disk is full"));
+    private static final Snapshot DIFFERED = compared(9, 2, Scene.id(2));
+
+    @Test
+    void a_late_snapshot_is_said_and_leaves_the_exit_code() {
+        for (var question : List.<Question>of(new Health(), new Diagnose())) {
+            var report = question.answer(Optional.empty(), Scene.of(3).state().with(LATE), Planner.NONE);
+
+            assertThat(report.rows().toString())
+                    .contains("snapshots need attention", "was missed: my disk is full")
+                    .containsOnlyOnce("I keep trying");
+            assertThat(report).isEqualTo(report.judging(true));
+        }
+    }
+
+    @Test
+    void no_trouble_with_snapshots_changes_the_next_step_of_a_repair() {
+        for (var scene : List.of(
+                Scene.of(3).silent(3),
+                Scene.of(3).silent(3).host(3, SceneHost::crashLoops),
+                Scene.of(3).silent(2).silent(3))) {
+            var plain = scene.snapshot(compared(9, 3)).state();
+            var troubled = scene.snapshot(lockingOut(DIFFERED)).state().with(LATE);
+
+            assertThat(Findings.in(troubled)).isEqualTo(Findings.in(plain));
+            assertThat(new Advisor(Planner.NONE, troubled)
+                            .on(Findings.withSnapshots(troubled))
+                            .rows())
+                    .isEqualTo(new Advisor(Planner.NONE, plain).advice().rows());
+        }
+    }
+
+    @Test
+    void only_the_login_of_the_latest_snapshot_is_a_finding() {
+        assertThat(codes(with(lockingOut(compared(1, 3))))).containsExactly("snapshot-login-fails");
+        assertThat(codes(with(compared(1, 3), lockingOut(compared(2, 3))))).isEmpty();
+    }
+
+    @Test
+    void an_id_from_before_a_restore_is_not_another_cluster() {
+        var other = new ClusterId(7);
+        var seen = with(compared(1, 3).with(Provenance.OF_A_PLAN.from(other)));
+
+        assertThat(codes(seen.with(Lineage.of(Scene.CLUSTER)))).containsExactly("snapshot-of-another-cluster");
+        assertThat(codes(seen.with(
+                        new Lineage(List.of(other, Scene.CLUSTER), Set.of(other, Scene.CLUSTER), 0, Set.of()))))
+                .isEmpty();
+    }
+
+    @Test
+    void a_difference_lasts_until_the_member_is_gone_or_compared_again() {
+        assertThat(codes(with(compared(1, 2), DIFFERED))).containsExactly("snapshot-members-differ");
+        assertThat(codes(with(compared(1, 3), DIFFERED))).isEmpty();
+        assertThat(codes(with(compared(1, 2, Scene.id(7))))).isEmpty();
+        assertThat(codes(with(DIFFERED).with(hashes(1)))).isEmpty();
+        assertThat(codes(with(DIFFERED).with(hashes(2)))).containsExactly("data-differs");
+    }
+
+    private static Map<MemberId, DataHash> hashes(long ofSecond) {
+        var usual = new DataHash.Hashed(2, 0, 1);
+        return Map.of(Scene.id(1), usual, Scene.id(2), new DataHash.Hashed(2, 0, ofSecond), Scene.id(3), usual);
+    }
+
+    private static Snapshot lockingOut(Snapshot one) {
+        return one.with(new SnapshotLogin.Fails(SnapshotLogin.Cause.OTHER_PASSWORD, "root"));
+    }
+
+    private static Snapshot compared(int hoursAgo, int agreeing, MemberId... differing) {
+        return new Snapshot(Scene.AT.minus(Duration.ofHours(hoursAgo)), hoursAgo + ".db", 1, "", 2)
+                .with(Provenance.OF_A_PLAN
+                        .from(Scene.CLUSTER)
+                        .compared(new MemberAgreement(agreeing, 3, List.of(differing))));
+    }
+
+    private static ClusterState with(Snapshot... newestFirst) {
+        return Scene.of(3).snapshot(newestFirst).state();
+    }
+
+    private static List<String> codes(ClusterState seen) {
+        return Findings.withSnapshots(seen).stream()
+                .filter(Finding::matters)
+                .map(finding -> finding.code().id())
+                .toList();
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberAgreement;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.People;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.Notebook;
+import dev.quorate.core.watch.PlannedEffects;
+import dev.quorate.core.watch.Quiets;
+import dev.quorate.core.watch.Surroundings;
+import dev.quorate.core.watch.Watch;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.runbooks.stage.PortInterceptor;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class SnapshotWatchTest {
+    private static final ClusterName PROD = new ClusterName("prod");
+
+    private final SettableClock clock = new SettableClock(RehearsalBot.START);
+    private final SimulatedCluster cluster = new SimulatedCluster(PROD, 3, clock);
+    private final PortInterceptor hosts = new PortInterceptor(cluster);
+    private final List<Notice.Incident> told = new CopyOnWriteArrayList<>();
+    private volatile ScheduleState schedule = ScheduleState.UNKNOWN;
+    private Watch watch = watch(Map.of(PROD, Set.of("oncall")));
+
+    @AfterEach
+    void close() {
+        watch.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_fault_is_told_at_the_next_look_once_and_calls_nobody(ScheduleState.Fault fault) throws InterruptedException {
+        looks(5);
+        assertThat(told).isEmpty();
+        fails(fault);
+        looks(1);
+        assertThat(told).hasSize(1);
+        looks(100);
+        assertThat(told).singleElement().satisfies(one -> {
+            assertThat(one.text()).contains("the disk is full");
+            assertThat(one.calls()).isEmpty();
+        });
+        assertThat(hosts.visits()).isZero();
+
+        schedule = ScheduleState.UNKNOWN;
+        looks(2);
+        assertThat(told.getLast().text()).startsWith("Over.");
+        assertThat(begun()).hasSize(1);
+    }
+
+    @Test
+    void a_member_that_is_down_hides_no_failing_copy() throws InterruptedException {
+        cluster.kill(2);
+        looks(5);
+        fails(ScheduleState.Fault.COPY);
+        looks(1);
+
+        assertThat(begun()).hasSize(2);
+        assertThat(begun().getLast().text()).contains("I cannot copy snapshots of prod");
+        assertThat(codes()).contains("snapshot-not-copied");
+    }
+
+    @Test
+    void a_lost_quorum_explains_a_missed_snapshot_until_the_schedule_has_had_time() throws InterruptedException {
+        List.of(1, 2).forEach(cluster::kill);
+        looks(5);
+        fails(ScheduleState.Fault.LATE);
+        looks(5);
+        List.of(1, 2).forEach(cluster::revive);
+        looks(30);
+        assertThat(told).noneMatch(one -> one.text().contains("was missed"));
+
+        looks(35);
+        assertThat(begun().getLast().text()).contains("was missed");
+    }
+
+    @Test
+    void members_that_differ_call_people_once() throws InterruptedException {
+        looks(5);
+        compared(true);
+        looks(5);
+        compared(true);
+        looks(5);
+        assertThat(told).singleElement().satisfies(one -> {
+            assertThat(one.text()).contains("10.0.1.2 differed");
+            assertThat(one.calls()).containsExactly("alice");
+            assertThat(one.report().buttons()).containsExactly("diagnose");
+        });
+
+        compared(false);
+        looks(2);
+        assertThat(told.getLast().text()).startsWith("Over.");
+    }
+
+    @Test
+    void a_cluster_that_is_not_watched_still_has_its_findings_and_copies_on_the_board() throws InterruptedException {
+        watch.close();
+        watch = watch(Map.of());
+        compared(false);
+        fails(ScheduleState.Fault.LATE);
+        looks(5);
+
+        assertThat(told).isEmpty();
+        assertThat(codes()).contains("snapshot-late");
+        assertThat(view().state()).isEqualTo(ClusterView.State.HEALTHY);
+        assertThat(view().seen().orElseThrow().catalog().all()).hasSize(1);
+    }
+
+    private void compared(boolean differs) {
+        var status = ((EndpointView.Answered) cluster.look(Scene.client(2), Duration.ofSeconds(1))).status();
+        var agreement =
+                differs ? new MemberAgreement(2, 3, List.of(status.memberId())) : new MemberAgreement(3, 3, List.of());
+        var snapshot = new Snapshot(clock.now(), "a.db", 1, "", 1)
+                .with(Provenance.OF_A_PLAN.from(status.clusterId()).compared(agreement));
+        schedule = new ScheduleState(
+                Optional.of(new ScheduleState.OffSite("/mnt", clock.now(), List.of(snapshot))), Map.of());
+    }
+
+    private void fails(ScheduleState.Fault fault) {
+        schedule = new ScheduleState(schedule.offSite(), Map.of(fault, "the disk is full"));
+    }
+
+    private ClusterView view() {
+        return watch.clusters().getFirst();
+    }
+
+    private List<String> codes() {
+        return view().findings().stream().map(finding -> finding.code().id()).toList();
+    }
+
+    private List<Notice.Incident> begun() {
+        return told.stream()
+                .filter(one -> one.stage() == Notice.Incident.Stage.BEGUN)
+                .toList();
+    }
+
+    private void looks(int count) throws InterruptedException {
+        for (var look = 0; look < count; look++) {
+            clock.advance(WatchSettings.EVERY);
+            watch.lookOnce();
+        }
+    }
+
+    private Watch watch(Map<ClusterName, Set<String>> onCall) {
+        var notebook = new Notebook(new MemoryJournal().store().outbox());
+        var people = new Roster(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
+        return new Watch(
+                List.of(new Watched(cluster.inventory(List.of("console:ops")), cluster, hosts)),
+                new WatchSettings(onCall, true, WatchSettings.EVERY),
+                new Surroundings(
+                        seen -> seen,
+                        _ -> schedule,
+                        _ -> List.of(),
+                        _ -> PlannedEffects.NONE,
+                        _ -> Planner.NONE,
+                        (_, incident) -> told.add(incident),
+                        notebook,
+                        people,
+                        clock),
+                new Quiets(notebook, clock));
+    }
+}
