@@ -1,34 +1,35 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.backup.SnapshotNote;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.SecondPlace;
 import java.io.ByteArrayInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and says
-/// its time, size, revision, checksum and number of keys in plain text, so that a new bot can choose without fetching
-/// all.
-public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
+/// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and describes
+/// it in plain text, so that a new bot can choose without fetching all.
+public final class EncryptedPlace implements SecondPlace {
     static final String ENDING = ".age";
 
     private static final String NOTE = ".properties";
@@ -36,6 +37,24 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int LONGEST_NOTE = 4096;
     private static final int MOST_COPIES = 2000;
+
+    private final Shelf shelf;
+    private final AgeKeys keys;
+    /// A place is listed every minute, so a note is read only when it has changed.
+    private final Map<Shelf.Entry, Optional<Snapshot>> notes = new ConcurrentHashMap<>();
+
+    public EncryptedPlace(Shelf shelf, AgeKeys keys) {
+        this.shelf = shelf;
+        this.keys = keys;
+    }
+
+    public Shelf shelf() {
+        return shelf;
+    }
+
+    AgeKeys keys() {
+        return keys;
+    }
 
     static boolean isCopy(String name) {
         return COPY.matcher(name).matches();
@@ -63,20 +82,24 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
                 }
                 upload.commit();
             }
-            var note = note(snapshot).getBytes(StandardCharsets.UTF_8);
-            try (var upload = visit.write(snapshot.fileName() + NOTE)) {
-                upload.add(note, 0, note.length);
-                upload.commit();
-            }
+            writeNote(snapshot, visit);
             return true;
         }
     }
 
-    private static String note(Snapshot snapshot) {
-        var keys = snapshot.proof().map(Proof::keys).orElse(OptionalLong.empty());
-        return "time=%s\nbytes=%s\nrevision=%s\nsha256=%s\n"
-                        .formatted(snapshot.at(), snapshot.bytes(), snapshot.revision(), snapshot.sha256())
-                + (keys.isPresent() ? "keys=" + keys.getAsLong() + "\n" : "");
+    @Override
+    public void describe(Snapshot snapshot, Brake brake) throws IOException {
+        try (var visit = shelf.visit(brake)) {
+            writeNote(snapshot, visit);
+        }
+    }
+
+    private static void writeNote(Snapshot snapshot, Shelf.Visit visit) throws IOException {
+        var note = SnapshotNote.forCopy(snapshot).bytes();
+        try (var upload = visit.write(snapshot.fileName() + NOTE)) {
+            upload.add(note, 0, note.length);
+            upload.commit();
+        }
     }
 
     private void encrypt(InputStream plain, Shelf.Upload upload, Brake brake) throws IOException {
@@ -101,68 +124,52 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
     }
 
     @Override
-    public List<Snapshot> list(Brake brake) throws IOException {
+    public List<Listed> list(Set<String> wanted, Brake brake) throws IOException {
         try (var visit = shelf.visit(brake)) {
-            var names = Set.copyOf(visit.names());
-            var complete = names.stream()
+            var entries = visit.entries().stream()
+                    .collect(Collectors.toMap(Shelf.Entry::name, entry -> entry, (_, later) -> later));
+            var complete = entries.keySet().stream()
                     .filter(EncryptedPlace::isCopy)
                     .map(copy -> copy.substring(0, copy.length() - ENDING.length()))
-                    .filter(name -> names.contains(name + NOTE))
+                    .filter(name -> entries.containsKey(name + NOTE))
                     // A bucket may forbid deleting, and then grows for years. Our names end with their time.
-                    .sorted(Comparator.comparing(
-                            name -> name.substring(name.lastIndexOf('-') + 1), Comparator.reverseOrder()))
-                    .limit(MOST_COPIES)
+                    .sorted(Comparator.<String, Boolean>comparing(wanted::contains)
+                            .thenComparing(name -> name.substring(name.lastIndexOf('-') + 1))
+                            .reversed())
+                    .limit(Math.max(MOST_COPIES, wanted.size()))
                     .toList();
-            var copies = new ArrayList<Snapshot>();
+            var copies = new ArrayList<Listed>();
+            var current = new HashSet<Shelf.Entry>();
             for (var name : complete) {
-                try (var note = visit.read(name + NOTE)) {
-                    described(name, note.readNBytes(LONGEST_NOTE)).ifPresent(copies::add);
-                }
+                brake.check();
+                var copy = Objects.requireNonNull(entries.get(name + ENDING));
+                var note = Objects.requireNonNull(entries.get(name + NOTE));
+                current.add(note);
+                described(name, note, visit)
+                        .ifPresent(snapshot -> copies.add(new Listed(snapshot, copy.bytes(), copy.version())));
             }
-            copies.sort(Comparator.comparing(Snapshot::at).reversed());
+            notes.keySet().retainAll(current);
             return copies;
         }
     }
 
-    private static Optional<Snapshot> described(String name, byte[] text) throws IOException {
-        try {
-            var note = new Properties();
-            note.load(new ByteArrayInputStream(text));
-            var copy = new Snapshot(
-                    Instant.parse(note.getProperty("time", "")),
-                    name,
-                    Long.parseLong(note.getProperty("bytes", "")),
-                    note.getProperty("sha256", ""),
-                    Long.parseLong(note.getProperty("revision", "")));
-            return Optional.of(Optional.ofNullable(note.getProperty("keys"))
-                    .map(keys -> new Proof(
-                            Proof.Kind.READ, copy.at(), "its note says so", OptionalLong.of(Long.parseLong(keys))))
-                    .map(counted -> copy.with(copy.provenance().with(counted)))
-                    .orElse(copy));
-        } catch (IllegalArgumentException | DateTimeException _) {
+    private Optional<Snapshot> described(String name, Shelf.Entry note, Shelf.Visit visit) throws IOException {
+        var known = notes.get(note);
+        if (known != null) {
+            return known;
+        }
+        try (var text = visit.read(note.name())) {
+            var read = SnapshotNote.parse(text.readNBytes(LONGEST_NOTE)).snapshot(name, Provenance.Maker.FETCH);
+            notes.put(note, read);
+            return read;
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         }
     }
 
     @Override
     public InputStream open(String fileName, Brake brake) throws IOException {
-        var visit = shelf.visit(brake);
-        InputStream source = InputStream.nullInputStream();
-        try {
-            source = visit.read(fileName + ENDING);
-            return new FilterInputStream(keys.decrypting(source)) {
-                @Override
-                public void close() throws IOException {
-                    try (visit) {
-                        super.close();
-                    }
-                }
-            };
-        } catch (IOException | RuntimeException e) {
-            visit.close();
-            source.close();
-            throw e;
-        }
+        return DecryptedCopy.open(shelf.visit(brake), fileName + ENDING, keys);
     }
 
     /// The note goes first, so that half a deletion is never listed.

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.SecondPlace;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotDirectory implements SnapshotFolder {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
-    private static final String TOLD = ".told";
+
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final Path directory;
@@ -82,6 +83,13 @@ public final class SnapshotDirectory implements SnapshotFolder {
             LOG.warn("cannot list the snapshots in {}", directory, e);
             return List.of();
         }
+    }
+
+    /// Also those whose size has changed.
+    List<Snapshot> noted() throws IOException {
+        return files(SnapshotDirectory::isName).stream()
+                .flatMap(file -> SnapshotMetadata.noted(file).stream())
+                .toList();
     }
 
     private List<Path> files(Predicate<String> named) throws IOException {
@@ -133,11 +141,8 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     @Override
     public List<String> broken() throws IOException {
-        return files(SnapshotDirectory::isName).stream()
-                .flatMap(file ->
-                        SnapshotMetadata.noted(file)
-                                .filter(noted -> noted.bytes() != file.toFile().length())
-                                .stream())
+        return noted().stream()
+                .filter(noted -> noted.bytes() != Path.of(noted.path()).toFile().length())
                 .map(Snapshot::fileName)
                 .toList();
     }
@@ -162,7 +167,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
                 part.write(buffer, 0, count);
             }
             if (part.written() != described.bytes() || !part.sum().equals(Optional.of(described.sha256()))) {
-                throw new IOException("the copy of " + name + " does not match its checksum");
+                throw new SecondPlace.DamagedCopy("it does not match its checksum");
             }
             part.keep(
                     new Snapshot(
@@ -212,19 +217,19 @@ public final class SnapshotDirectory implements SnapshotFolder {
     }
 
     @Override
-    public Set<String> told() {
+    public Set<String> recall(Memo memo) {
         try {
-            return Set.copyOf(Files.readAllLines(directory.resolve(TOLD)));
+            return Set.copyOf(Files.readAllLines(directory.resolve(memo.fileName())));
         } catch (IOException _) {
             return Set.of();
         }
     }
 
     @Override
-    public void told(Set<String> troubles) throws IOException {
+    public void remember(Memo memo, Set<String> lines) throws IOException {
         create();
         SnapshotMetadata.replace(
-                directory.resolve(TOLD), String.join("\n", troubles).getBytes(StandardCharsets.UTF_8));
+                directory.resolve(memo.fileName()), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
     /// Why a write failed, as far as one can tell afterwards.

@@ -58,7 +58,9 @@ final class SnapshotDirectoryTest {
                                 1024 + 32,
                                 HexFormat.of().formatHex(sha256(snapshot())),
                                 42)
-                        .with(Provenance.OF_A_PLAN.from(new ClusterId(7))));
+                        .with(Provenance.OF_A_PLAN
+                                .from(new ClusterId(7))
+                                .numbered(new Provenance.Sequence("4cb9faee1ea79cb4", 1_795_348_800_000L))));
     }
 
     @Test

@@ -1,16 +1,68 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.Times;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
-record BackupText(Backups backups, Schedule schedule, Clock clock) {
+final class BackupText {
+    private final KnownSnapshots known;
+    private final Backups backups;
+    private final Schedule schedule;
 
-    String missed(String why) {
+    BackupText(KnownSnapshots known, Schedule schedule) {
+        this.known = known;
+        this.schedule = schedule;
+        backups = known.backups();
+    }
+
+    String fault(ScheduleState.Fault fault, String why) {
+        return switch (fault) {
+            case LATE -> missed(why);
+            case COPY -> uncopied(why);
+            case RESTORE_TEST -> undrilled(why);
+            case FOLDER -> unkept(why);
+        };
+    }
+
+    String differing(MajorityCheck.Candidate source) {
+        return lines(
+                "The members of " + backups.cluster() + " differ: the data on "
+                        + String.join(" and ", source.differing()) + " is not that of "
+                        + source.member().endpoint().host() + ".",
+                source.agreement().isMajority()
+                        ? "My new snapshot has the data of the majority."
+                        : "No majority agrees, so my new snapshot may have the wrong data.",
+                ask("diagnose"));
+    }
+
+    String agreeing() {
+        return "All voters of " + backups.cluster() + " have the same data again.";
+    }
+
+    String damagedCopy(Snapshot copy, boolean isOnDisk) {
+        return lines(
+                "The copy of " + name(copy) + " in "
+                        + backups.secondPlace().orElseThrow().name() + " is damaged: "
+                        + copy.proof().orElseThrow().detail() + ".",
+                isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.",
+                ask("snapshots"));
+    }
+
+    String lostCopies(int count) {
+        return lines(
+                count + (count == 1 ? " copy" : " copies") + " of snapshots of " + backups.cluster()
+                        + " went missing from "
+                        + backups.secondPlace().orElseThrow().name() + ".",
+                "I copy again what I have on my disk. Check what deletes files there.",
+                ask("snapshots"));
+    }
+
+    private String missed(String why) {
         return lines(
                 "A scheduled snapshot of " + backups.cluster() + " was missed: " + why + ".",
                 newest(),
@@ -35,10 +87,10 @@ record BackupText(Backups backups, Schedule schedule, Clock clock) {
                 + proof.kind().word() + ".";
     }
 
-    String undrilled(Snapshot snapshot, String why) {
+    private String undrilled(String why) {
         return lines(
                 "The restore drill of " + backups.cluster() + " did not finish: " + why + ".",
-                "I only read " + name(snapshot) + " through, and found no damage. I drill the next snapshot again.",
+                "I only read the snapshot through, and found no damage.",
                 ask("snapshots"));
     }
 
@@ -46,9 +98,9 @@ record BackupText(Backups backups, Schedule schedule, Clock clock) {
         return "Restore drills of " + backups.cluster() + " work again. I restored " + name(snapshot) + ".";
     }
 
-    String uncopied(SecondPlace place, String why) {
+    private String uncopied(String why) {
         return lines(
-                "I cannot copy snapshots of " + backups.cluster() + " to " + place.name() + ": " + why + ".",
+                "I cannot copy snapshots of " + backups.cluster() + " to " + why + ".",
                 "New ones are only on my own disk. I keep trying, and say when it works.",
                 "On my machine, run `quorate check`.");
     }
@@ -57,16 +109,10 @@ record BackupText(Backups backups, Schedule schedule, Clock clock) {
         return "Snapshots of " + backups.cluster() + " reach " + place.name() + " again.";
     }
 
-    String unkept(String why) {
+    private String unkept(String why) {
         return lines(
                 "I cannot test or delete snapshots of " + backups.cluster() + ": " + why + ".",
                 "Check the disk and the owner of " + backups.folder().path() + ".");
-    }
-
-    String brokeOff() {
-        return lines(
-                "My work on the snapshots of " + backups.cluster() + " broke off with an error. I keep trying.",
-                "On my machine, read `journalctl -u quorate`.");
     }
 
     String kept() {
@@ -77,16 +123,19 @@ record BackupText(Backups backups, Schedule schedule, Clock clock) {
         return lines(
                 backups.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
                         + snapshot.provenance().held().orElseThrow() + ".",
-                "I never delete " + name(snapshot)
-                        + ". If you restored or emptied the cluster on purpose, all is well.",
-                ask("diagnose"));
+                "I never delete " + name(snapshot) + ". "
+                        + (snapshot.provenance().keysLost().isPresent()
+                                ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
+                                        + ", and I stop advising the old one."
+                                : "If you restored or emptied the cluster on purpose, all is well."),
+                ask(snapshot.provenance().keysLost().isPresent() ? "snapshots" : "diagnose"));
     }
 
     private String newest() {
-        return backups.folder().snapshots().stream()
-                .filter(one -> !one.is(Proof.Kind.DAMAGED))
-                .findFirst()
-                .map(one -> "The newest usable snapshot is " + one.age(clock.now()) + " old.")
+        return known.withoutRecord()
+                .latest()
+                .map(one -> "The newest usable snapshot is "
+                        + one.ageInWords(known.clock().now()) + ".")
                 .orElse("I have no usable snapshot of it.");
     }
 

@@ -1,39 +1,71 @@
 package dev.quorate.core.backup;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the snapshots of all clusters, with one transfer at a time. What it does by itself gives way at once to any
-/// run, and to a restore that needs a snapshot.
+/// Keeps the snapshots of all clusters. One thread takes and tests them, one cluster at a time; each cluster's copies
+/// are
+/// made on another. All of that gives way to any run, and to a restore that needs a snapshot.
 public final class Keeper implements SnapshotSupply {
     private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
+    /// Each transfer needs memory. A place that hangs gives up its turn at its deadline.
+    private static final int MOST_COPYING = 4;
+    private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
+    private static final String BROKE_OFF = "my work broke off with an error, which `journalctl -u quorate` shows";
 
-    /// The schedule lets go within seconds, unless a member is hashing. Another restore may take long.
-    private static final Duration TURN = Duration.ofMinutes(3);
-
-    private final List<Backups> clusters;
+    private final Map<ClusterName, Cluster> clusters = new LinkedHashMap<>();
+    private final Context context;
     private final BooleanSupplier leads;
     private final Clock clock;
-    private final ReentrantLock turn = new ReentrantLock(true);
+    private final Executor threads;
+    private final AtomicInteger restores = new AtomicInteger();
+    private final Set<Copier> copying = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Duration> busySince = Optional.empty();
+    private volatile Duration nextCount;
+
+    /// What the keeper needs of the engine.
+    ///
+    /// - `open`: the plans that wait, and the runs that are not over
+    /// - `isWatched`: whether the watch tells that cluster's rooms of findings
+    public record Context(
+            Supplier<List<Progress>> open,
+            Function<ClusterName, Lineage> lineage,
+            Predicate<ClusterName> isWatched,
+            BiConsumer<ClusterName, String> rooms) {}
+
+    private record Cluster(KnownSnapshots known, Supply supply, Optional<Scheduled> scheduled) {}
+
+    private record Scheduled(Upkeep upkeep, Told told, Optional<Copier> copier) {}
 
     /// The bot is shutting down, or another one leads. Nothing is missed by that.
     static final class Ended extends Brake.GaveWay {
@@ -44,49 +76,139 @@ public final class Keeper implements SnapshotSupply {
         }
     }
 
-    public Keeper(List<Backups> clusters, BooleanSupplier leads, Clock clock) {
-        this.clusters = List.copyOf(clusters);
+    /// `threads` starts each task at once, on a thread of its own.
+    public Keeper(List<Backups> all, Context context, BooleanSupplier leads, Clock clock, Executor threads) {
+        this.context = context;
         this.leads = leads;
         this.clock = clock;
+        this.threads = threads;
+        nextCount = clock.elapsed();
+        for (var backups : all) {
+            var known =
+                    new KnownSnapshots(backups, clock, () -> context.lineage().apply(backups.cluster()));
+            clusters.put(
+                    backups.cluster(),
+                    new Cluster(
+                            known,
+                            new Supply(known, threads, this::needLead),
+                            backups.schedule().map(schedule -> scheduled(known, schedule))));
+        }
     }
 
-    /// Returns a round of the schedule. Run it about once a second, on one thread. It may take an hour.
-    ///
-    /// - `open`: the plans that wait, and the runs that are not over
-    public Runnable rounds(Supplier<List<Progress>> open, BiConsumer<ClusterName, String> rooms) {
-        var upkeeps = clusters.stream()
-                .flatMap(backups -> backups.schedule().stream()
-                        .map(schedule -> new Upkeep(
-                                backups,
-                                schedule,
-                                clock,
-                                () -> named(open.get()),
-                                text -> rooms.accept(backups.cluster(), text))))
-                .toList();
-        return () -> upkeeps.forEach(upkeep -> tend(upkeep, open));
+    private Scheduled scheduled(KnownSnapshots known, Schedule schedule) {
+        var name = known.backups().cluster();
+        var told = new Told(
+                known,
+                schedule,
+                context.isWatched().test(name),
+                text -> context.rooms().accept(name, text));
+        var upkeep = new Upkeep(known, schedule, this::inUse, told);
+        return new Scheduled(
+                upkeep,
+                told,
+                known.backups().secondPlace().map(_ -> new Copier(known, schedule, upkeep, told, threads)));
     }
 
-    private void tend(Upkeep upkeep, Supplier<List<Progress>> open) {
-        if (upkeep.isDue() && leads.getAsBoolean() && !turn.hasQueuedThreads() && turn.tryLock()) {
+    /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
+    public void tick() {
+        if (!leads.getAsBoolean()) {
+            return;
+        }
+        var since = busySince;
+        if (since.isPresent()) {
+            schedules().forEach(one -> guarded(() -> one.upkeep().tellIfOverdue(since.get()), () -> {}));
+        } else if (isCountDue() || schedules().anyMatch(one -> one.upkeep().isDue())) {
+            busySince = Optional.of(clock.elapsed());
+            threads.execute(this::tendDisk);
+        }
+        claimCopier().ifPresent(first -> threads.execute(() -> copyFrom(first)));
+    }
+
+    private Stream<Scheduled> schedules() {
+        return clusters.values().stream().flatMap(cluster -> cluster.scheduled().stream());
+    }
+
+    private boolean isCountDue() {
+        return clock.elapsed().compareTo(nextCount) >= 0;
+    }
+
+    private void tendDisk() {
+        try {
+            schedules()
+                    .filter(one -> one.upkeep().isDue())
+                    .forEach(one -> guarded(
+                            () -> {
+                                one.upkeep().tend(this::giveWay);
+                                one.copier().ifPresent(Copier::wakeIfNeeded);
+                            },
+                            () -> one.told().fault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
+            if (isCountDue()) {
+                nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
+                clusters.values().stream()
+                        .filter(cluster -> cluster.scheduled().isEmpty())
+                        .forEach(cluster -> guarded(() -> countKeys(cluster.known()), () -> {}));
+            }
+        } finally {
+            busySince = Optional.empty();
+        }
+    }
+
+    /// Without a schedule there is no restore test that would count them.
+    private void countKeys(KnownSnapshots known) {
+        try {
+            known.countKeys(1, this::giveWay);
+        } catch (IOException e) {
+            LOG.debug(
+                    "the keys of a snapshot of {} were not counted",
+                    known.backups().cluster(),
+                    e);
+        }
+    }
+
+    /// Returns the one that has waited longest.
+    private synchronized Optional<Copier> claimCopier() {
+        var next = schedules()
+                .flatMap(one -> one.copier().stream())
+                .filter(copier -> copier.isDue() && !copying.contains(copier))
+                .min(Comparator.comparing(Copier::dueAt))
+                .filter(_ -> copying.size() < MOST_COPYING);
+        next.ifPresent(copying::add);
+        return next;
+    }
+
+    private void copyFrom(Copier first) {
+        for (var next = Optional.of(first); next.isPresent(); next = claimCopier()) {
+            var copier = next.get();
             try {
-                upkeep.tend(() -> giveWay(open));
-            } catch (RuntimeException e) {
-                LOG.error("a round of scheduled snapshots broke off", e);
-                upkeep.brokeOff();
+                guarded(() -> copier.tend(this::giveWay), () -> copier.fault(BROKE_OFF));
             } finally {
-                turn.unlock();
+                copying.remove(copier);
+            }
+        }
+    }
+
+    /// An error that comes at every round must not end the snapshots in silence.
+    private static void guarded(Runnable work, Runnable tell) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            LOG.error("the work on snapshots broke off", e);
+            try {
+                tell.run();
+            } catch (Journal.JournalException unstored) {
+                LOG.debug("nobody can be told", unstored);
             }
         }
     }
 
     /// A run of another cluster shares the bot's disk and network. One that waits for a person uses nothing.
-    private void giveWay(Supplier<List<Progress>> open) throws Brake.GaveWay {
+    private void giveWay() throws Brake.GaveWay {
         needLead();
-        if (turn.hasQueuedThreads()) {
+        if (restores.get() > 0) {
             throw new Brake.GaveWay("a restore needed a snapshot first");
         }
         try {
-            for (var run : open.get()) {
+            for (var run : context.open().get()) {
                 if (run.state() == RunState.RUNNING) {
                     throw new Brake.GaveWay("I take none while a plan runs");
                 }
@@ -102,32 +224,25 @@ public final class Keeper implements SnapshotSupply {
         }
     }
 
-    private static Set<String> named(List<Progress> open) {
-        return open.stream()
+    private Set<String> inUse() {
+        return context.open().get().stream()
                 .flatMap(run -> run.request().plan().actions(Action.SendSnapshot.class))
                 .map(Action.SendSnapshot::fileName)
                 .collect(Collectors.toSet());
     }
 
     @Override
-    public Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException {
-        var backups = clusters.stream()
-                .filter(one -> one.cluster().equals(cluster))
-                .findFirst()
-                .orElseThrow();
-        if (Supply.isHere(backups, word)) {
-            return new Ready(List.of());
-        }
-        if (!turn.tryLock(TURN.toSeconds(), TimeUnit.SECONDS)) {
-            return new Failed(new Refusal(
-                    "I did not plan to restore " + cluster + ".",
-                    "I am still fetching another snapshot.",
-                    "Ask again in a few minutes, or name one that `snapshots` lists."));
-        }
+    public ScheduleState state(ClusterName cluster) {
+        return Objects.requireNonNull(clusters.get(cluster)).known().state();
+    }
+
+    @Override
+    public Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) {
+        restores.incrementAndGet();
         try {
-            return new Supply(backups, clock, meanwhile, this::needLead).obtain(word);
+            return Objects.requireNonNull(clusters.get(cluster)).supply().obtain(word, meanwhile);
         } finally {
-            turn.unlock();
+            restores.decrementAndGet();
         }
     }
 }

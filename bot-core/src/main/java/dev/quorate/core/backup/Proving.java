@@ -7,14 +7,20 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// Drills a snapshot, and says what that proves.
 record Proving(Backups backups, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
     private static final long LOG_BYTES = 192L << 20;
+
+    /// So many tests in a row may run out of memory, or end with the bot, before no more are tried.
+    private static final int MOST_UNFINISHED = 3;
 
     /// `hindrance` is why a drill that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
@@ -24,16 +30,17 @@ record Proving(Backups backups, Clock clock) {
         if (damage.isPresent()) {
             return verdict(Proof.Kind.DAMAGED, damage.get());
         }
-        try {
-            var result = backups.drill()
-                    .restore(
+        var suspended = suspension();
+        if (suspended.isPresent() || unfinished().contains(snapshot.fileName())) {
+            return new Verdict(
+                    read(
                             snapshot,
-                            snapshot.provenance()
-                                    .hash()
-                                    .map(DataHash.Hashed::revision)
-                                    .orElse(0L),
-                            new Room(snapshot.bytes(), brake));
-            return switch (result) {
+                            suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended",
+                            brake),
+                    suspended);
+        }
+        try {
+            return switch (restore(snapshot, brake)) {
                 case RestoreDrill.Served served -> judged(snapshot, served, brake);
                 case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
                 case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, brake), Optional.empty());
@@ -44,6 +51,56 @@ record Proving(Backups backups, Clock clock) {
             brake.check();
             var why = Causes.clause(e);
             return new Verdict(read(snapshot, why, brake), Optional.of(why));
+        }
+    }
+
+    /// Says why no restore test is run any more, as a clause.
+    Optional<String> suspension() {
+        return Optional.of(MOST_UNFINISHED
+                        + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
+                        + " limit, then delete "
+                        + backups.folder().path().resolve(SnapshotFolder.Memo.UNFINISHED_TESTS.fileName()))
+                .filter(_ -> unfinished().size() >= MOST_UNFINISHED);
+    }
+
+    private Set<String> unfinished() {
+        return backups.folder().recall(SnapshotFolder.Memo.UNFINISHED_TESTS);
+    }
+
+    /// The attempt is noted first, because the kernel may kill the bot along with the test.
+    private RestoreDrill.Result restore(Snapshot snapshot, Brake brake) throws IOException {
+        var before = unfinished();
+        var begun = new HashSet<>(before);
+        begun.add(snapshot.fileName());
+        noteUnfinished(begun);
+        try {
+            var result = backups.drill()
+                    .restore(
+                            snapshot,
+                            snapshot.provenance()
+                                    .hash()
+                                    .map(DataHash.Hashed::revision)
+                                    .orElse(0L),
+                            new Room(snapshot.bytes(), brake));
+            noteUnfinished(Set.of());
+            return result;
+        } catch (RestoreDrill.OutOfMemory e) {
+            throw e;
+        } catch (IOException e) {
+            noteUnfinished(before);
+            throw e;
+        }
+    }
+
+    /// An orderly shutdown interrupts this thread, which would fail the write.
+    private void noteUnfinished(Set<String> fileNames) throws IOException {
+        var wasInterrupted = Thread.interrupted();
+        try {
+            backups.folder().remember(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -82,17 +139,10 @@ record Proving(Backups backups, Clock clock) {
         return new Verdict(
                 proof(
                         Proof.Kind.RESTORED,
-                        "etcd " + served.version() + ", " + keys(served) + hash,
+                        "etcd " + served.version() + ", " + hash,
                         served.keys(),
                         backups.drill().keys(snapshot, brake)),
                 Optional.empty());
-    }
-
-    private static String keys(RestoreDrill.Served served) {
-        return served.keys().stream()
-                .mapToObj(keys -> keys + (keys == 1 ? " key, " : " keys, "))
-                .findFirst()
-                .orElse("");
     }
 
     private Verdict verdict(Proof.Kind kind, String detail) {

@@ -1,17 +1,22 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.Hashes;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,16 +34,10 @@ public final class SnapshotSource {
         this.endpoints = List.copyOf(endpoints);
     }
 
-    /// Returns the members that are proven to have the newest data, the leader last.
-    List<EndpointView.Answered> current() {
+    List<EndpointView.Answered> answers() {
         return endpoints.stream()
                 .map(endpoint -> etcd.look(endpoint, LOOK))
-                .flatMap(view -> view instanceof EndpointView.Answered answered
-                                && answered.reading() instanceof EndpointView.Current
-                        ? Stream.of(answered)
-                        : Stream.empty())
-                .sorted(Comparator.comparing(
-                        view -> view.status().memberId().equals(view.status().leader())))
+                .flatMap(view -> view instanceof EndpointView.Answered answered ? Stream.of(answered) : Stream.empty())
                 .toList();
     }
 
@@ -51,6 +50,20 @@ public final class SnapshotSource {
         return etcd.hash(endpoint, revision, HASH) instanceof DataHash.Hashed hashed
                 ? Optional.of(hashed)
                 : Optional.empty();
+    }
+
+    /// Adds the hashes of the voters that `isAsked` allows when their turn comes.
+    ClusterState withHashes(ClusterState seen, Predicate<Url> isAsked, Clock clock) throws InterruptedException {
+        return new Hashes(new Sparing(etcd, isAsked), Optional.empty(), clock).in(seen);
+    }
+
+    private record Sparing(EtcdReader etcd, Predicate<Url> isAsked) implements ForwardingEtcdReader {
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return isAsked.test(endpoint)
+                    ? etcd.hash(endpoint, revision, deadline)
+                    : new DataHash.Unable("I did not ask");
+        }
     }
 
     boolean lacks(StoredChange change, Url endpoint) {

@@ -4,35 +4,43 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Brake;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Finds the snapshot that a restore names: among the bot's own, as another tool's file, or in the second place.
-record Supply(Backups backups, Clock clock, Consumer<String> meanwhile, Brake brake) {
+final class Supply {
+    private static final Logger LOG = LoggerFactory.getLogger(Supply.class);
     private static final int MOST_NAMED = 5;
+    /// How long a restore that could go on from the bot's own disk waits for a listing.
+    private static final Duration GLANCE = Duration.ofSeconds(10);
     private static final SnapshotSupply.Result READY = new SnapshotSupply.Ready(List.of());
 
-    /// One that is here needs no second place, which may be down with the cluster.
-    static boolean isHere(Backups backups, String word) {
-        return word.equalsIgnoreCase("latest")
-                ? backups.secondPlace().isEmpty()
-                : backups.named(word)
-                        .filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
-                        .isPresent();
+    private final KnownSnapshots known;
+    private final Backups backups;
+    private final PlaceCalls calls;
+    private final Brake brake;
+    private final Set<String> fetching = ConcurrentHashMap.newKeySet();
+
+    Supply(KnownSnapshots known, Executor threads, Brake brake) {
+        this.known = known;
+        this.brake = brake;
+        backups = known.backups();
+        calls = new PlaceCalls(threads, known.clock());
     }
 
-    SnapshotSupply.Result obtain(String word) {
-        if (isHere(backups, word)) {
-            return READY;
-        }
+    SnapshotSupply.Result obtain(String word, Consumer<String> meanwhile) {
         try {
-            return word.equalsIgnoreCase("latest")
-                    ? latest(backups.secondPlace().orElseThrow())
-                    : named(word);
+            countNewest();
+            return word.equalsIgnoreCase("latest") ? latest(meanwhile) : named(word, meanwhile);
         } catch (IOException e) {
             return refusal(
                     "I cannot get the snapshot `" + word + "`: " + Causes.clause(e) + ".",
@@ -40,68 +48,112 @@ record Supply(Backups backups, Clock clock, Consumer<String> meanwhile, Brake br
         }
     }
 
-    private SnapshotSupply.Result latest(SecondPlace place) throws IOException {
-        var copies = List.<Snapshot>of();
+    /// A plan may just have saved the emptied cluster.
+    private void countNewest() {
         try {
-            copies = place.list(brake);
-            var fetching = new Fetching(backups, place);
-            for (var copy : fetching.ahead(copies)) {
-                fetch(fetching, copy);
-            }
-            return READY;
+            known.countKeys(2, brake);
         } catch (IOException e) {
-            if (backups.folder().snapshots().isEmpty()) {
-                if (copies.size() < 2 || !place.canOpen()) {
-                    throw e;
-                }
-                // An older copy may be sound, and nothing else would tell its name.
-                return refusal(
-                        "I cannot get the latest snapshot from " + place.name() + ": " + Causes.clause(e) + ".",
-                        newest(copies) + " Repair that and ask again, or name an older one.");
-            }
-            return new SnapshotSupply.Ready(List.of("WARNING: " + place.name()
-                    + " may have a better snapshot than this one. I got none from there: " + Causes.clause(e) + "."));
+            LOG.warn("the keys of a snapshot were not counted: {}", Causes.clause(e));
         }
     }
 
-    private SnapshotSupply.Result named(String name) throws IOException {
+    private SnapshotSupply.Result latest(Consumer<String> meanwhile) throws IOException {
+        if (backups.secondPlace().isEmpty()) {
+            return READY;
+        }
+        var place = backups.secondPlace().get();
+        var hasOwn = known.catalog().latestOnDisk().isPresent();
+        try {
+            known.list(calls, hasOwn ? GLANCE : PlaceCalls.SHORT, brake);
+            var catalog = known.catalog();
+            var away = catalog.latest()
+                    .or(() -> catalog.all().stream().findFirst())
+                    .filter(one -> !catalog.isOnDisk(one));
+            if (away.isPresent()) {
+                fetch(away.get(), meanwhile);
+            }
+            return READY;
+        } catch (IOException e) {
+            if (hasOwn) {
+                return new SnapshotSupply.Ready(List.of("WARNING: " + place.name()
+                        + " may have a better snapshot than this one. I got none from there: " + Causes.clause(e)
+                        + "."));
+            }
+            if (known.offSite().all().size() < 2 || !place.canOpen()) {
+                throw e;
+            }
+            return refusal(
+                    "I cannot get the latest snapshot from " + place.name() + ": " + Causes.clause(e) + ".",
+                    newestCopies() + " Repair that and ask again, or name an older one.");
+        }
+    }
+
+    /// One that is here needs no second place, which may be down with the cluster.
+    private SnapshotSupply.Result named(String name, Consumer<String> meanwhile) throws IOException {
         var place = backups.secondPlace();
-        var isSpoiled =
-                backups.named(name).isPresent() || backups.folder().broken().contains(name);
-        if ((!isSpoiled || place.isEmpty())
-                && backups.named(name).isEmpty()
-                && backups.folder().adopt(name, clock.now())) {
+        var file = backups.named(name);
+        if (file.filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
+                .isPresent()) {
             return READY;
         }
-        if (place.isEmpty()) {
+        var isAdopted = file.isEmpty()
+                && (place.isEmpty() || !backups.folder().broken().contains(name))
+                && backups.folder().adopt(name, known.clock().now());
+        if (isAdopted || place.isEmpty()) {
             return READY;
         }
-        var copies = place.get().list(brake);
-        var copy = copies.stream().filter(one -> one.fileName().equals(name)).findFirst();
+        var copies = known.list(calls, PlaceCalls.SHORT, brake);
+        var copy = known.offSite().named(name);
         if (copy.isPresent()) {
-            fetch(new Fetching(backups, place.get()), copy.get());
-        } else if (!copies.isEmpty() && backups.named(name).isEmpty()) {
+            var more = known.catalog().named(name).orElse(copy.get()).provenance();
+            fetch(copy.get().with(copy.get().provenance().completedBy(more)), meanwhile);
+        } else if (!copies.isEmpty() && file.isEmpty()) {
             return refusal(
                     "There is no usable snapshot `" + name + "` in "
                             + backups.folder().path() + " or in " + place.get().name() + ".",
-                    newest(copies) + " Ask again with one of these names, or with `latest`.");
+                    newestCopies() + " Ask again with one of these names, or with `latest`.");
         }
         return READY;
     }
 
-    private static String newest(List<Snapshot> copies) {
-        return copies.stream()
+    private String newestCopies() {
+        return known.offSite().all().stream()
                 .limit(MOST_NAMED)
-                .map(one -> one.fileName() + " (revision " + one.revision() + ")")
+                .map(one -> one.fileName()
+                        + (one.is(Proof.Kind.DAMAGED) ? " (damaged)" : " (revision " + one.revision() + ")"))
                 .collect(Collectors.joining(", ", "The newest in the second place are ", "."));
     }
 
-    private void fetch(Fetching fetching, Snapshot copy) throws IOException {
-        if (fetching.place().canOpen()) {
-            meanwhile.accept("I am fetching `" + copy.fileName() + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20)
-                    + " MiB) from " + fetching.place().name() + ". The plan follows.");
+    private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {
+        var place = backups.secondPlace().orElseThrow();
+        var name = copy.fileName();
+        if (!place.canOpen()) {
+            throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
-        fetching.fetch(copy, brake);
+        backups.needRoom(copy.bytes());
+        if (!fetching.add(name)) {
+            throw new IOException("I am still fetching " + name + " for an earlier request");
+        }
+        try {
+            meanwhile.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
+                    + place.name() + ". The plan follows.");
+            calls.call(PlaceCalls.toTransfer(copy), brake, watched -> {
+                try (var bytes = place.open(name, watched)) {
+                    backups.folder()
+                            .receive(copy.with(copy.provenance().fetched()), bytes, backups.keepingRoom(0, watched));
+                }
+                return true;
+            });
+        } catch (SecondPlace.DamagedCopy e) {
+            known.noteDamagedCopy(name, Causes.clause(e));
+            throw new IOException("the copy of " + name + " is damaged: " + Causes.clause(e), e);
+        } finally {
+            fetching.remove(name);
+        }
+        LOG.info("fetched {} from {}", name, place.name());
+        for (var file : backups.named(name).stream().toList()) {
+            known.countKeys(file, brake);
+        }
     }
 
     private SnapshotSupply.Result refusal(String why, String instead) {

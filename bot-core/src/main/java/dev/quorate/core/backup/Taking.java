@@ -1,5 +1,6 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
@@ -13,7 +14,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Takes one cluster's scheduled snapshots.
 final class Taking {
@@ -23,54 +23,64 @@ final class Taking {
 
     private final Backups backups;
     private final Clock clock;
-    private final Consumer<Snapshot> onHeld;
+    private final KnownSnapshots known;
+    private final Told told;
 
     /// Each failure moves on to the next member, so that one sick member does not stop the schedule.
     private int failures;
 
-    Taking(Backups backups, Clock clock, Consumer<Snapshot> onHeld) {
-        this.backups = backups;
-        this.clock = clock;
-        this.onHeld = onHeld;
+    Taking(KnownSnapshots known, Told told) {
+        this.known = known;
+        this.told = told;
+        backups = known.backups();
+        clock = known.clock();
     }
 
-    /// `last` is the newest sound snapshot so far.
-    Snapshot take(Optional<Snapshot> last, Brake brake) throws IOException {
+    Snapshot take(Brake brake) throws IOException {
         brake.check();
-        var members = backups.source().current();
-        if (members.isEmpty()) {
-            throw new IOException("no member answers me with a quorum");
-        }
-        var member = members.get(failures % members.size());
-        if (member.status().version().generation() == Generation.V2) {
+        var check = new MajorityCheck(backups, clock, brake);
+        var seen = check.look(known.lineage());
+        if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
             throw new IOException("etcd 2 has no snapshots");
         }
-        var bytes = member.status().dbBytes();
+        var bytes = seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
         backups.needRoom(2 * bytes);
+        var last = known.onDisk().sound().filter(Snapshot::isScheduled).findFirst();
+        var differed = last.flatMap(one -> one.provenance().agreement())
+                .filter(then -> !then.differing().isEmpty());
+        // Hashes compare only between two compactions, and a long transfer may see one. So they come first.
+        var candidates = check.candidates(seen, differed.isPresent());
+        var chosen = candidates.get(failures % candidates.size());
+        var endpoint = chosen.member().endpoint();
+        var hash = chosen.hash()
+                .or(() ->
+                        backups.source().hash(endpoint, chosen.member().status().revision()));
         if (last.isPresent()) {
-            holdIfForked(last.get(), member.endpoint());
+            holdIfForked(last.get(), chosen.member());
         }
-        brake.check();
-        // Hashes compare only between two compactions, and a long transfer may see one. So the hash comes first.
-        var hash = backups.source().hash(member.endpoint(), member.status().revision());
-        var saved = save(member.endpoint(), backups.keepingRoom(bytes, brake));
-        var scheduled = saved.with(saved.provenance().scheduled(hash));
-        backups.folder().note(scheduled);
+        var saved = save(endpoint, backups.keepingRoom(bytes, brake));
+        known.update(saved, noted -> noted.scheduled(hash).compared(chosen.agreement()));
         failures = 0;
-        return scheduled;
+        told.compared(chosen);
+        return saved;
     }
 
     /// A cluster that was wiped may have its old id, and a higher revision by now.
-    private void holdIfForked(Snapshot last, Url endpoint) throws IOException {
+    private void holdIfForked(Snapshot last, EndpointView.Answered member) throws IOException {
+        var id = member.status().clusterId();
         var lost = backups.folder()
                 .lastChange(last)
-                .filter(change -> Retention.canBeHeld(last) && backups.source().lacks(change, endpoint));
+                .filter(_ -> last.provenance().held().isEmpty()
+                        && last.provenance().cluster().orElse(id).equals(id))
+                .filter(change -> backups.source().lacks(change, member.endpoint()));
         if (lost.isPresent()) {
-            var held =
-                    Retention.held(last, "the write of revision " + lost.get().revision() + " was gone");
-            backups.folder().note(held);
-            onHeld.accept(held);
+            var why = "the write of revision " + lost.get().revision() + " was gone";
+            known.update(last, noted -> noted.heldBecause(why));
+            told.say(told.text().held(last.with(last.provenance().heldBecause(why))));
         }
     }
 

@@ -2,121 +2,105 @@ package dev.quorate.core.backup;
 
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.layout.Times;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.SecondPlace;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does what is due for one cluster's snapshots. The files are the state: after a restart it goes on from what their
-/// notes say.
+/// Takes, tests and deletes one cluster's snapshots on the bot's own disk. The files are the state: after a restart it
+/// goes on from them. It never calls the second place.
 final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+    private static final String DAMAGED = "DAMAGED";
+    /// A snapshot that has not failed may wait this long for its turn and its transfer.
+    private static final Duration BUSY = Duration.ofMinutes(30);
 
-    /// Clocks are corrected by a little all the time.
-    private static final Duration SKEW = Duration.ofMinutes(1);
-
+    private final KnownSnapshots known;
     private final Backups backups;
     private final Schedule schedule;
     private final Clock clock;
     private final Supplier<Set<String>> inUse;
     private final Told told;
-    private final BackupText text;
     private final Taking taking;
-
-    private Duration next;
+    private volatile Duration next;
+    private volatile Duration due;
     private Optional<Duration> failingSince = Optional.empty();
     private boolean isSwept;
-    private boolean hasFetched;
-
     /// The time of the snapshot that was last read again.
     private Instant reread = Instant.MAX;
 
-    Upkeep(Backups backups, Schedule schedule, Clock clock, Supplier<Set<String>> inUse, Consumer<String> rooms) {
-        this.backups = backups;
+    Upkeep(KnownSnapshots known, Schedule schedule, Supplier<Set<String>> inUse, Told told) {
+        this.known = known;
         this.schedule = schedule;
-        this.clock = clock;
         this.inUse = inUse;
-        told = new Told(backups.folder(), rooms);
-        text = new BackupText(backups, schedule, clock);
-        taking = new Taking(backups, clock, held -> told.say(text.held(held)));
+        this.told = told;
+        backups = known.backups();
+        clock = known.clock();
+        taking = new Taking(known, told);
         next = clock.elapsed();
+        due = clock.elapsed();
     }
 
     boolean isDue() {
         return clock.elapsed().compareTo(next) >= 0;
     }
 
-    /// An error that comes at every round must not end the snapshots in silence.
-    void brokeOff() {
-        try {
-            told.raise(Told.Kind.FOLDER, text.brokeOff());
-        } catch (Journal.JournalException e) {
-            LOG.debug("nobody can be told", e);
+    /// For another thread, since the one that takes snapshots may be stuck.
+    void tellIfOverdue(Duration busySince) {
+        var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
+        if (late.compareTo(BUSY) > 0) {
+            told.fault(ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Times.words(BUSY));
         }
     }
 
-    /// Takes, drills and copies one snapshot each at most, so that no cluster's backlog delays the others.
+    /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
     void tend(Brake brake) {
         next = clock.elapsed().plus(schedule.retry());
         var isNew = !untilDue().isPositive() && take(brake);
+        due = clock.elapsed().plus(untilDue());
         var pause = schedule.poll();
         try {
             brake.check();
-            var hasMore = prove(brake);
+            if (prove(brake)) {
+                pause = Duration.ZERO;
+            }
             if (isNew) {
                 rereadOne(brake);
             }
             hold();
-            var copying = backups.secondPlace().isPresent()
-                    ? copy(backups.secondPlace().get(), brake)
-                    : Copying.DONE;
             prune(brake);
-            told.clear(Told.Kind.FOLDER, text.kept());
-            if (copying == Copying.FAILED) {
-                pause = schedule.retry();
-            } else if (hasMore || copying == Copying.MORE) {
-                pause = Duration.ZERO;
-            }
+            told.recovered(ScheduleState.Fault.FOLDER, told.text().kept());
         } catch (Brake.GaveWay e) {
             LOG.debug("the snapshots of {} wait: {}", backups.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retry();
-            told.raise(Told.Kind.FOLDER, text.unkept(Causes.clause(e)));
+            told.fault(ScheduleState.Fault.FOLDER, Causes.clause(e));
         }
-        next = clock.elapsed()
-                .plus(failingSince.isPresent() ? schedule.retry() : Collections.min(List.of(pause, untilDue())));
+        next = failingSince.isPresent()
+                ? clock.elapsed().plus(schedule.retry())
+                : Collections.min(List.of(clock.elapsed().plus(pause), due));
     }
 
-    /// Leaves out those from the future, which a wrong clock has dated. They would stop the schedule, and pass for the
-    /// newest.
-    private List<Snapshot> snapshots() {
-        var latest = clock.now().plus(SKEW);
-        return backups.folder().snapshots().stream()
-                .filter(one -> !one.at().isAfter(latest))
-                .toList();
-    }
-
-    private Stream<Snapshot> sound() {
-        return snapshots().stream().filter(one -> !one.is(Proof.Kind.DAMAGED));
-    }
-
+    /// A date in the future must not stop the schedule.
     private Duration untilDue() {
-        return snapshots().stream()
+        return known.onDisk().all().stream()
                 .filter(Snapshot::isScheduled)
                 .findFirst()
+                .filter(last -> !last.isDatedAfter(clock.now()))
                 .map(last -> Duration.between(clock.now(), last.at().plus(schedule.every())))
                 .orElse(Duration.ZERO);
     }
@@ -124,14 +108,16 @@ final class Upkeep {
     private boolean take(Brake brake) {
         var began = clock.elapsed();
         try {
+            brake.check();
             if (!isSwept) {
                 backups.folder().sweep(backups.prefix());
                 isSwept = true;
             }
-            var taken = taking.take(sound().filter(Snapshot::isScheduled).findFirst(), brake);
+            var taken = taking.take(brake);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
-            told.clear(Told.Kind.MISSED, text.taken(taken));
+            due = clock.elapsed().plus(schedule.every());
+            told.recovered(ScheduleState.Fault.LATE, told.text().taken(taken));
             return true;
         } catch (IOException e) {
             LOG.info("no snapshot of {} yet: {}", backups.cluster(), Causes.clause(e));
@@ -140,7 +126,7 @@ final class Upkeep {
             var late = Collections.max(
                     List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
             if (late.compareTo(schedule.grace()) >= 0 && !(e instanceof Keeper.Ended)) {
-                told.raise(Told.Kind.MISSED, text.missed(Causes.clause(e)));
+                told.fault(ScheduleState.Fault.LATE, Causes.clause(e));
             }
             return false;
         }
@@ -149,42 +135,54 @@ final class Upkeep {
     /// Drills the newest snapshot without a proof. Returns whether more are waiting.
     private boolean prove(Brake brake) throws IOException {
         for (var name : backups.folder().broken()) {
-            told.raise("broken " + name, text.damaged(name, "its size has changed"));
+            told.raise("broken " + name, told.text().damaged(name, "its size has changed"));
         }
-        for (var snapshot : sound().toList()) {
+        for (var snapshot : known.onDisk().sound().toList()) {
             if (backups.folder().hasChanged(snapshot)) {
                 reread(snapshot, brake);
             }
         }
-        var all = snapshots();
+        var proving = new Proving(backups, clock);
+        proving.suspension().ifPresent(told::suspended);
+        var all = known.onDisk().all();
         var waiting = all.stream().filter(one -> one.proof().isEmpty()).toList();
         if (waiting.isEmpty()) {
             return false;
         }
         var snapshot = waiting.getFirst();
-        var verdict = new Proving(backups, clock).of(snapshot, brake);
+        var verdict = proving.of(snapshot, brake);
         note(snapshot, verdict.proof());
-        verdict.hindrance().ifPresent(why -> told.raise(Told.Kind.DRILL, text.undrilled(snapshot, why)));
+        known.setFault(ScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
+        verdict.hindrance().ifPresent(why -> told.fault(ScheduleState.Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
-            told.clear(Told.Kind.DRILL, text.drilled(snapshot));
+            told.recovered(ScheduleState.Fault.RESTORE_TEST, told.text().drilled(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
-            told.clear(Told.Kind.DAMAGED, text.sound(snapshot, verdict.proof()));
+            told.clear(DAMAGED, told.text().sound(snapshot, verdict.proof()));
         }
         return waiting.size() > 1;
     }
 
     private void note(Snapshot snapshot, Proof proof) throws IOException {
-        backups.folder().note(snapshot.with(snapshot.provenance().with(proof)));
+        known.update(snapshot, noted -> noted.with(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
-            told.raise(Told.Kind.DAMAGED, text.damaged(snapshot.fileName(), proof.detail()));
+            told.raise(DAMAGED, told.text().damaged(snapshot.fileName(), proof.detail()));
         }
+    }
+
+    /// Any thread may call it.
+    void noteDamage(Snapshot snapshot, String why) throws IOException {
+        note(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), why));
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
     private void rereadOne(Brake brake) throws IOException {
-        var older = sound().skip(1).toList().reversed();
+        var older = known.onDisk()
+                .sound()
+                .skip(1)
+                .sorted(Comparator.comparing(Snapshot::at))
+                .toList();
         var chosen = older.stream()
                 .filter(one -> one.at().isAfter(reread))
                 .findFirst()
@@ -198,95 +196,45 @@ final class Upkeep {
     private void reread(Snapshot snapshot, Brake brake) throws IOException {
         var damage = backups.drill().damage(snapshot, brake);
         if (damage.isPresent()) {
-            note(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), damage.get()));
+            noteDamage(snapshot, damage.get());
         } else {
-            backups.folder().note(snapshot);
+            known.update(snapshot, UnaryOperator.identity());
         }
     }
 
+    /// Writes down what the catalog has found, before the snapshots that show it are deleted.
     private void hold() throws IOException {
-        for (var held : new Retention(snapshots()).toHold()) {
-            backups.folder().note(held);
-            told.say(text.held(held));
-        }
-    }
-
-    private enum Copying {
-        DONE,
-        MORE,
-        FAILED
-    }
-
-    private Copying copy(SecondPlace place, Brake brake) throws Brake.GaveWay {
-        var waiting = sound().filter(one -> one.proof().isPresent()
-                        && one.provenance().maker() != Provenance.Maker.OTHER_TOOL
-                        && !one.copy().equals(Optional.of(place.name())))
-                .toList();
-        try {
-            if (!waiting.isEmpty()) {
-                copy(waiting.getFirst(), place, brake);
+        var catalog = known.catalog();
+        var losses = new HashSet<Provenance.KeysLost>();
+        for (var file : backups.folder().snapshots().reversed()) {
+            var found = catalog.named(file.fileName()).orElse(file);
+            if (file.provenance().completedBy(found.provenance()).equals(file.provenance())) {
+                continue;
             }
-        } catch (Brake.GaveWay e) {
-            throw e;
-        } catch (IOException e) {
-            told.raise(Told.Kind.COPY, text.uncopied(place, Causes.clause(e)));
-            return Copying.FAILED;
-        }
-        return !fetchOnce(place, brake) ? Copying.FAILED : waiting.size() > 1 ? Copying.MORE : Copying.DONE;
-    }
-
-    private void copy(Snapshot snapshot, SecondPlace place, Brake brake) throws IOException {
-        if (place.put(snapshot, brake)) {
-            backups.folder().note(snapshot.with(snapshot.provenance().copiedTo(place.name())));
-            LOG.info("copied {} to {}", snapshot.path(), place.name());
-            told.clear(Told.Kind.COPY, text.copied(place));
-        } else {
-            note(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), "it does not match its checksum"));
-        }
-    }
-
-    /// A new bot must know of better data than its own, or `diagnose` would say that there is no snapshot.
-    private boolean fetchOnce(SecondPlace place, Brake brake) throws Brake.GaveWay {
-        try {
-            if (!hasFetched && place.canOpen()) {
-                var fetching = new Fetching(backups, place);
-                for (var ahead : fetching.ahead(place.list(brake))) {
-                    fetching.fetch(ahead, brake);
-                }
-                hasFetched = true;
+            known.update(file, noted -> noted.completedBy(found.provenance()));
+            var isNewHold = file.provenance().held().isEmpty()
+                    && found.provenance().held().isPresent();
+            if (isNewHold
+                    && found.provenance()
+                            .keysLost()
+                            .map(losses::add)
+                            .orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
+                told.say(told.text().held(found));
             }
-            return true;
-        } catch (Brake.GaveWay e) {
-            throw e;
-        } catch (IOException e) {
-            LOG.warn("nothing was fetched from {}: {}", place.name(), Causes.clause(e));
-            return false;
         }
     }
 
+    /// What the second place says can keep a file here, but never make it go.
     private void prune(Brake brake) throws IOException {
-        // What was just fetched or found damaged changes which snapshot was the last before a loss.
-        hold();
-        for (var expired : new Retention(snapshots()).expired(schedule.keep().last(), inUse.get())) {
-            brake.check();
-            deleteCopy(expired, brake);
-            backups.folder().delete(expired);
-            LOG.info("deleted {}", expired.path());
-        }
-    }
-
-    /// A bucket may be down, or forbid deleting. That must not fill our own disk.
-    private void deleteCopy(Snapshot expired, Brake brake) throws Brake.GaveWay {
-        for (var place : backups.secondPlace().stream().toList()) {
-            // The copy of a file that has rotted here is the only good one.
-            if (expired.copy().equals(Optional.of(place.name())) && !expired.is(Proof.Kind.DAMAGED)) {
-                try {
-                    place.delete(expired.fileName(), brake);
-                } catch (Brake.GaveWay e) {
-                    throw e;
-                } catch (IOException e) {
-                    LOG.warn("{} stays in {}: {}", expired.fileName(), place.name(), Causes.clause(e));
-                }
+        var onDisk = known.onDisk();
+        var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
+        var expiredHere = retention.expired(onDisk);
+        var expiredEverywhere = retention.expired(known.catalog());
+        for (var file : onDisk.all()) {
+            if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
+                brake.check();
+                known.delete(file);
+                LOG.info("deleted {}", file.path());
             }
         }
     }

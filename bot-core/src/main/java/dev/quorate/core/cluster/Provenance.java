@@ -1,6 +1,8 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// Where a snapshot comes from, and what has become of it since.
@@ -65,7 +67,32 @@ public record Provenance(
     public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {}
 
     /// The snapshots that one bot saves are a series. Their numbers grow, whatever its clock does.
-    public record Sequence(String series, long number) {}
+    public record Sequence(String series, long number) {
+        private static final int NAME_LENGTH = 16;
+
+        /// Returns the series of the bot that has these files. What it has fetched may be of any other.
+        public static Optional<String> seriesOf(List<Snapshot> files) {
+            return files.stream()
+                    .map(Snapshot::provenance)
+                    .filter(known -> known.maker != Maker.FETCH)
+                    .flatMap(known -> known.sequence().stream())
+                    .max(Comparator.comparingLong(Sequence::number))
+                    .map(Sequence::series);
+        }
+
+        /// Numbers follow the clock where they can, so a folder that was put back from a backup repeats none.
+        public static Sequence next(List<Snapshot> files, Instant now, String sha256) {
+            var series = seriesOf(files)
+                    .orElseGet(() -> Fingerprint.sha256(now + sha256).substring(0, NAME_LENGTH));
+            var last = files.stream()
+                    .flatMap(file -> file.provenance().sequence().stream())
+                    .filter(one -> one.series.equals(series))
+                    .mapToLong(Sequence::number)
+                    .max()
+                    .orElse(0);
+            return new Sequence(series, Math.max(last + 1, now.toEpochMilli()));
+        }
+    }
 
     /// The revision and the time of the first snapshot that showed the loss.
     public record KeysLost(long revision, Instant at) {}

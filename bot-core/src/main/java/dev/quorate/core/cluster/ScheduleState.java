@@ -9,11 +9,16 @@ import java.util.Optional;
 ///
 /// - `offSite`: empty until the second place has answered
 /// - `faults`: what is wrong now, each with its cause as a clause
-public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults) {
+/// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
+public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults, long notesWritten) {
     public static final ScheduleState UNKNOWN = new ScheduleState(Optional.empty(), Map.of());
 
     public ScheduleState {
         faults = Map.copyOf(faults);
+    }
+
+    public ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults) {
+        this(offSite, faults, 0);
     }
 
     /// What the second place held when it last answered. Each path is a bare file name.

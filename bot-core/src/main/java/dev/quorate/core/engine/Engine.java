@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Deliveries deliveries;
     private final Recovery recovery;
     private final Watch watch;
+    private final WatchSettings watching;
     private final PageLinks page;
     private final Clock clock;
     private final AtomicBoolean goingDown = new AtomicBoolean();
@@ -77,6 +79,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     public Engine(Parts parts, WatchSettings watching) {
+        this.watching = watching;
         clock = parts.clock();
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(parts.store().outbox(), clock);
@@ -286,14 +289,18 @@ public final class Engine implements MessageHandler, AutoCloseable {
         return clusters;
     }
 
-    /// Lets restores get their snapshots from the keeper. Returns a round of its schedule.
-    public Runnable keepSnapshots(Keeper keeper) {
-        asks.snapshots().from(keeper);
-        return keeper.rounds(
+    /// Makes the keeper of snapshots, and lets looks and restores use it.
+    public Keeper keepSnapshots(Function<Keeper.Context, Keeper> making) {
+        var keeper = making.apply(new Keeper.Context(
                 ledger::open,
+                cluster -> ledger.lineages()
+                        .of(rooms.queue(cluster).orElseThrow().cluster().inventory()),
+                watching::speaksOf,
                 (cluster, text) -> rooms.queue(cluster).stream()
                         .flatMap(queue -> queue.cluster().inventory().rooms().stream())
-                        .forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text))));
+                        .forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)))));
+        asks.snapshots().from(keeper);
+        return keeper;
     }
 
     /// Posts the text to every configured room.

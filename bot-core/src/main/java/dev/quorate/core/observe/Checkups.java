@@ -57,7 +57,7 @@ public final class Checkups {
             return new DatabaseLook(cluster).withUsage(seen);
         }
         return details.contains(Detail.HASHES) && seen.health() instanceof ClusterHealth.Clear health
-                ? compared(cluster, new LaggingVoters(cluster).askAgain(seen), health)
+                ? compared(cluster, new LaggingVoters(cluster.etcd()).askAgain(seen), health)
                 : seen;
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 
 /// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
 /// nothing while it hashes. If a compaction comes between them, all are asked again at once.
-public record Hashes(ClusterReader cluster, Clock clock) {
+public record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// The read rate of a slow disk.
     private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
@@ -36,9 +37,13 @@ public record Hashes(ClusterReader cluster, Clock clock) {
     private static final Duration BETWEEN = Duration.ofMillis(100);
     private static final int AFTER_COMPACTION = 3;
 
+    public Hashes(ClusterReader cluster, Clock clock) {
+        this(cluster.etcd(), Optional.of(cluster.hosts()), clock);
+    }
+
     /// The same look with the hashes, at the highest revision that any member had.
-    ClusterState in(ClusterState first) throws InterruptedException {
-        var seen = new LaggingVoters(cluster).askAgain(first);
+    public ClusterState in(ClusterState first) throws InterruptedException {
+        var seen = new LaggingVoters(etcd).askAgain(first);
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return seen;
         }
@@ -105,7 +110,7 @@ public record Hashes(ClusterReader cluster, Clock clock) {
 
     /// Any later revision includes the writes of the look as well.
     private Optional<Long> newest(MemberData one) {
-        return cluster.etcd().look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current current
                 ? Optional.of(current.revision())
                 : Optional.empty();
@@ -127,7 +132,7 @@ public record Hashes(ClusterReader cluster, Clock clock) {
         if (one.bytes() > EtcdReader.LARGE_BYTES) {
             seen.facts(host)
                     .flatMap(HostView.Facts::data)
-                    .ifPresent(data -> cluster.hosts().readAhead(host, data.path(), deadline(one)));
+                    .ifPresent(data -> hosts.ifPresent(reader -> reader.readAhead(host, data.path(), deadline(one))));
         }
     }
 
@@ -137,10 +142,10 @@ public record Hashes(ClusterReader cluster, Clock clock) {
 
     private DataHash hash(MemberData one, long revision) throws InterruptedException {
         var deadline = deadline(one);
-        var hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
+        var hash = etcd.hash(one.endpoint(), revision, deadline);
         for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
             clock.pause(BETWEEN);
-            hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
+            hash = etcd.hash(one.endpoint(), revision, deadline);
         }
         return hash;
     }

@@ -4,13 +4,14 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
 /// Tells a voter that lags from one that lacks data. The endpoints are asked in parallel, so a lower revision may only
 /// be an earlier answer. Such a voter is asked again, after those that are ahead of it.
-record LaggingVoters(ClusterReader cluster) {
+record LaggingVoters(EtcdReader etcd) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have caught
@@ -22,9 +23,8 @@ record LaggingVoters(ClusterReader cluster) {
         for (var voter : voters(first)) {
             for (var asks = 0; asks < ASKS && isUndecided(voter.endpoint(), seen); asks++) {
                 var again = seen.with(seen.endpoints().stream()
-                        .map(view -> view.endpoint().equals(voter.endpoint())
-                                ? cluster.etcd().look(view.endpoint(), DEADLINE)
-                                : view)
+                        .map(view ->
+                                view.endpoint().equals(voter.endpoint()) ? etcd.look(view.endpoint(), DEADLINE) : view)
                         .toList());
                 seen = voters(again).size() == voters(seen).size() ? again : seen;
             }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 
 /// Where encrypted copies of one cluster's snapshots are kept. The message of an IOException is a clause for people.
 public interface SecondPlace {
@@ -14,9 +15,29 @@ public interface SecondPlace {
     /// Returns false, and keeps nothing, if the file does not have the snapshot's checksum any more.
     boolean put(Snapshot snapshot, Brake brake) throws IOException;
 
-    /// Returns what the place says of its complete copies, the newest first. Each path is a bare file name.
-    /// A proof only tells the number of keys.
-    List<Snapshot> list(Brake brake) throws IOException;
+    /// Replaces what the place says of a copy.
+    void describe(Snapshot snapshot, Brake brake) throws IOException;
+
+    /// Returns what the place says of its copies. Of very many it returns the newest, and those named in `wanted`.
+    List<Listed> list(Set<String> wanted, Brake brake) throws IOException;
+
+    default List<Snapshot> list(Brake brake) throws IOException {
+        return list(Set.of(), brake).stream().map(Listed::snapshot).toList();
+    }
+
+    /// - `snapshot`: its path is a bare file name
+    /// - `storedBytes`: the real size of the copy, which encryption makes a little larger than the snapshot
+    /// - `version`: changes when the copy does
+    record Listed(Snapshot snapshot, long storedBytes, String version) {}
+
+    /// The place works, and what it has is of no use.
+    final class DamagedCopy extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public DamagedCopy(String why) {
+            super(why);
+        }
+    }
 
     /// Whether the bot has the key that decrypts.
     boolean canOpen();

@@ -15,7 +15,7 @@ public interface SnapshotFolder {
 
     Path path();
 
-    /// The newest first.
+    /// The latest date first.
     List<Snapshot> snapshots();
 
     Disk.Room room() throws IOException;
@@ -43,8 +43,26 @@ public interface SnapshotFolder {
     /// Makes a snapshot of a file that another tool made. Returns false if the folder has no such file.
     boolean adopt(String fileName, Instant now) throws IOException;
 
-    /// What people have been told is wrong. It is kept here, so that a restart does not repeat it.
-    Set<String> told();
+    /// Empty if there is none, or if it cannot be read.
+    Set<String> recall(Memo memo);
 
-    void told(Set<String> troubles) throws IOException;
+    void remember(Memo memo, Set<String> lines) throws IOException;
+
+    /// What is kept here, so that a restart does not repeat it.
+    enum Memo {
+        /// What people have been told is wrong.
+        TOLD(".told"),
+        /// The snapshots whose restore test is under way, ran out of memory, or ended with the bot.
+        UNFINISHED_TESTS(".unfinished-tests");
+
+        private final String fileName;
+
+        Memo(String fileName) {
+            this.fileName = fileName;
+        }
+
+        public String fileName() {
+            return fileName;
+        }
+    }
 }

@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -48,21 +52,36 @@ final class RetentionTest {
         var withNamespace = add(20, counted(5000, 5000));
         add(30, counted(400, 400));
 
-        assertThat(new Retention(folder).toHold()).extracting(Snapshot::path).containsExactly(withNamespace.path());
+        assertThat(held()).extracting(Snapshot::path).containsExactly(withNamespace.path());
     }
 
     private static UnaryOperator<Provenance> found(Proof.Kind kind) {
         return known -> known.with(new Proof(kind, START, ""));
     }
 
+    private SnapshotCatalog catalog() {
+        return new SnapshotCatalog(folder, Optional.empty(), Lineage.UNKNOWN, START.plusSeconds(21_600L * taken));
+    }
+
+    private List<Snapshot> held() {
+        return catalog()
+                .sound()
+                .filter(one -> one.provenance().held().isPresent())
+                .toList();
+    }
+
+    private void prune(String... inUse) {
+        var catalog = catalog();
+        var expired = new Retention(KeepPolicy.last(2), Snapshot::isScheduled, Set.of(inUse)).expired(catalog);
+        folder.clear();
+        catalog.all().stream().filter(one -> !expired.contains(one.fileName())).forEach(folder::add);
+    }
+
     /// Adds 28 snapshots, and keeps two after each.
     private List<String> week(LongUnaryOperator revision, UnaryOperator<Provenance> known, String... inUse) {
         for (var step = 0; step < 28; step++) {
             add(revision.applyAsLong(step), known);
-            new Retention(folder)
-                    .toHold()
-                    .forEach(held -> folder.replaceAll(one -> one.path().equals(held.path()) ? held : one));
-            folder.removeAll(new Retention(folder).expired(2, Set.of(inUse)));
+            prune(inUse);
         }
         return folder.stream().map(Snapshot::path).toList();
     }
@@ -110,7 +129,7 @@ final class RetentionTest {
         add(100, restored(5000));
         add(101, known -> known);
 
-        assertThat(week(step -> 102 + step, restored(3))).containsExactly("/30", "/29", "/1");
+        assertThat(week(step -> 102 + step, restored(3))).containsExactly("/30", "/29", "/2", "/1");
     }
 
     @Test
@@ -118,7 +137,7 @@ final class RetentionTest {
         var good = add(100, restored(10));
         folder.set(0, add(101, restored(10)).with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT))));
 
-        assertThat(new Retention(folder).toHold()).extracting(Snapshot::path).containsExactly(good.path());
+        assertThat(held()).extracting(Snapshot::path).containsExactly(good.path());
     }
 
     @Test
@@ -142,5 +161,62 @@ final class RetentionTest {
     @Test
     void one_that_an_open_plan_names_stays() {
         assertThat(week(step -> 10 + step, restored(10), "/5")).containsExactly("/28", "/27", "/5");
+    }
+
+    /// One key goes with each revision, so nothing looks like a mass deletion.
+    private void counts(LongStream keys) {
+        keys.forEach(count -> {
+            add(10_000L * (taken + 1), restored(count));
+            prune();
+        });
+    }
+
+    private long keysOfBest() {
+        return catalog().best().flatMap(Snapshot::keyCount).orElseThrow().keys();
+    }
+
+    @Test
+    void a_loss_that_spans_snapshots_is_held_once_also_after_other_keys_have_come() {
+        counts(LongStream.of(1000, 1000, 200, 200, 30, 30, 30));
+        assertThat(keysOfBest()).isEqualTo(1000);
+
+        counts(LongStream.of(2000, 2000, 2000));
+
+        assertThat(keysOfBest()).isEqualTo(2000);
+        assertThat(folder).extracting(Snapshot::path).containsExactly("/10", "/9", "/2");
+    }
+
+    @Test
+    void one_key_a_day_is_a_loss_too_and_costs_few_files() {
+        counts(LongStream.range(0, 3000).map(step -> 1000 - step / 4));
+        assertThat(folder)
+                .hasSizeLessThanOrEqualTo(9)
+                .extracting(Snapshot::path)
+                .contains("/4");
+        assertThat(held()).isEmpty();
+
+        counts(LongStream.range(3000, 3700).map(step -> 1000 - step / 4));
+
+        assertThat(held()).extracting(Snapshot::path).contains("/4");
+        assertThat(keysOfBest()).isEqualTo(970);
+    }
+
+    @Test
+    void a_busy_day_of_long_ago_is_no_loss_and_not_what_is_advised_after_one() {
+        counts(LongStream.concat(LongStream.of(1400), LongStream.range(0, 100).map(step -> 1000 + step % 7)));
+        assertThat(held()).isEmpty();
+        assertThat(folder).hasSize(3);
+
+        counts(LongStream.of(990, 5, 5, 5));
+
+        assertThat(keysOfBest()).isEqualTo(990);
+    }
+
+    @Test
+    void a_queue_that_drains_every_day_does_not_fill_the_disk() {
+        counts(LongStream.range(0, 100).flatMap(_ -> LongStream.of(1000, 400, 150, 40)));
+
+        assertThat(held()).hasSize(5);
+        assertThat(folder).hasSize(8).extracting(Snapshot::path).contains("/397");
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.backup.ProgramDrill;
+import dev.quorate.backup.UploadBuffers;
 import dev.quorate.core.backup.Backups;
 import dev.quorate.core.backup.Keeper;
 import dev.quorate.core.engine.Engine;
@@ -12,11 +13,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the schedule of snapshots. It has a thread of the system, because it hashes and encrypts for minutes, and a
+/// Runs the schedule of snapshots. It has threads of the system, because it hashes and encrypts for minutes, and a
 /// virtual one would keep the runs from their carrier meanwhile.
 final class SnapshotThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
@@ -24,15 +29,17 @@ final class SnapshotThread implements AutoCloseable {
     private static final Duration TO_END = Duration.ofSeconds(5);
 
     private final List<BackupWiring> wirings;
-    private final Runnable round;
+    private final Keeper keeper;
     private final Clock clock;
-    private final Thread thread = Thread.ofPlatform().daemon().name("snapshots").unstarted(this::run);
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("snapshots").factory());
 
     SnapshotThread(
             Configuration configuration, List<Watched> clusters, Engine engine, BooleanSupplier leads, Clock clock) {
         this.clock = clock;
+        var buffers = new UploadBuffers();
         wirings = configuration.clusters().stream()
-                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))
+                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock, buffers))
                 .toList();
         var backups = new ArrayList<Backups>();
         try {
@@ -42,21 +49,23 @@ final class SnapshotThread implements AutoCloseable {
         } catch (IOException e) {
             throw new CannotStart(String.valueOf(e.getMessage()), e);
         }
-        round = engine.keepSnapshots(new Keeper(backups, leads, clock));
+        keeper = engine.keepSnapshots(context ->
+                new Keeper(backups, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
     }
 
     void start() {
-        thread.start();
+        threads.execute(this::run);
     }
 
     private void run() {
         wirings.forEach(SnapshotThread::sweep);
         try {
-            while (wirings.stream()
-                    .anyMatch(wiring -> wiring.cluster().snapshots().isPresent())) {
-                round.run();
+            while (!threads.isShutdown()) {
+                keeper.tick();
                 clock.pause(TICK);
             }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the schedule was closed in the middle of a tick", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -73,9 +82,9 @@ final class SnapshotThread implements AutoCloseable {
     /// Waits, so that after a reload there are not two transfers.
     @Override
     public void close() {
-        thread.interrupt();
+        threads.shutdownNow();
         try {
-            if (thread.isAlive() && !thread.join(TO_END)) {
+            if (!threads.awaitTermination(TO_END.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("a snapshot is still being worked on while I close");
             }
         } catch (InterruptedException e) {

@@ -13,7 +13,9 @@ import dev.quorate.core.backup.Schedule;
 import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -93,9 +95,11 @@ abstract class KeeperStories {
                         withDisk(folder),
                         new ProgramDrill(home.resolve("drills"), new EtcdPrograms(programs), clock),
                         Optional.of(new EncryptedPlace(new FolderShelf(home.resolve("second"), "prod"), keys)))),
+                new Keeper.Context(() -> open, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text)),
                 () -> leads,
-                clock);
-        round = keeper.rounds(() -> open, (_, text) -> room.add(text));
+                clock,
+                Runnable::run);
+        round = keeper::tick;
     }
 
     private SnapshotFolder withDisk(SnapshotFolder real) {
@@ -130,5 +134,9 @@ abstract class KeeperStories {
 
     SnapshotSupply.Result obtain(String word) throws InterruptedException {
         return keeper.obtain(PROD, word, _ -> {});
+    }
+
+    SnapshotCatalog catalog() {
+        return new SnapshotCatalog(folder.snapshots(), keeper.state(PROD).offSite(), Lineage.UNKNOWN, clock.now());
     }
 }

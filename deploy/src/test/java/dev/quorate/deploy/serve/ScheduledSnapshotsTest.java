@@ -53,7 +53,8 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         programs = OneEtcd.programs();
         restart("store");
         round.run();
-        assertThat(newest().proof().orElseThrow().detail()).endsWith(", 1 key, same hash as the member");
+        assertThat(newest().proof().orElseThrow().detail()).endsWith(", same hash as the member");
+        assertThat(newest().keyCount().orElseThrow().keys()).isOne();
         assertThat(newest().is(Proof.Kind.RESTORED)).isTrue();
         assertThat(newest().copy()).contains(home + "/second/prod");
 
@@ -212,7 +213,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     }
 
     @Test
-    void a_new_bot_fetches_the_newest_and_the_furthest_and_any_that_is_named() throws Exception {
+    void a_new_bot_fetches_the_newest_that_is_not_empty_and_any_that_is_named() throws Exception {
         etcd.ctl("put", "second", "2");
         round.run();
         var furthest = newest().fileName();
@@ -222,10 +223,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         restart("empty");
         assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
-        assertThat(port.snapshots()).extracting(Snapshot::fileName).containsExactly(names.getFirst(), furthest);
+        assertThat(port.snapshots()).extracting(Snapshot::fileName).containsExactly(furthest);
 
         assertThat(obtain(names.get(1))).isEqualTo(new SnapshotSupply.Ready(List.of()));
-        assertThat(port.snapshots()).hasSize(3).allMatch(port::isIntact);
+        assertThat(port.snapshots()).hasSize(2).allMatch(port::isIntact);
         assertThat(((SnapshotSupply.Failed) obtain("../store/" + furthest))
                         .refusal()
                         .instead())
@@ -233,21 +234,15 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     }
 
     @Test
-    void a_new_bot_also_fetches_the_last_one_before_all_keys_were_deleted() throws Exception {
+    void a_new_bot_that_has_its_own_snapshots_knows_the_last_one_before_the_keys_were_deleted() throws Exception {
         var before = losesNearlyAllKeys();
-        var latest = newest().fileName();
-
         restart("new-store");
-        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        periods(3);
 
-        assertThat(folder.snapshots()).extracting(Snapshot::fileName).containsExactly(latest, before);
+        assertThat(catalog().best().map(Snapshot::fileName)).contains(before);
+        assertThat(obtain(before)).isEqualTo(new SnapshotSupply.Ready(List.of()));
         assertThat(folder.snapshots().getLast().provenance().held()).contains("the number of keys fell from 20 to 1");
-
-        folder.delete(folder.snapshots().getLast());
-        var _ = obtain("latest");
-        assertThat(folder.snapshots())
-                .as("what a person has deleted stays away")
-                .hasSize(1);
+        assertThat(room).hasSize(1);
     }
 
     @Test
@@ -316,10 +311,12 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         clock.set(Duration.ofDays(365));
         round.run();
         clock.set(Duration.ofDays(-365));
+        periods(1);
+        assertThat(catalog().latest().map(Snapshot::at)).contains(clock.now());
 
-        periods(3);
+        periods(2);
 
-        assertThat(folder.snapshots()).hasSize(3);
+        assertThat(folder.snapshots()).hasSize(2).noneMatch(one -> one.isDatedAfter(clock.now()));
         assertThat(room).isEmpty();
     }
 

@@ -1,0 +1,250 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.layout.Times;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.SecondPlace;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings one cluster's second place into line with the catalog. Each pass begins with a listing, so a copy that was
+/// lost is made again, and a deletion that was missed is made up for.
+final class Copier {
+    private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
+    /// A bucket may forbid deleting and overwriting, for a time or for good.
+    private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
+
+    private final KnownSnapshots known;
+    private final SecondPlace place;
+    private final Schedule schedule;
+    private final Clock clock;
+    private final Upkeep upkeep;
+    private final Told told;
+    private final PlaceCalls calls;
+    private final CopyChecks checks;
+    private final Map<String, Duration> refused = new HashMap<>();
+    /// Own snapshots without a series cannot be told from another bot's once their files are gone.
+    private final Set<String> ownUnnumbered = new HashSet<>();
+    /// A pass tries no more after that, so that thousands of locked copies delay no new one.
+    private boolean wasRefusedInThisPass;
+    private Duration quietOfLossesUntil;
+    private volatile Duration next;
+    private volatile Optional<Duration> failingSince = Optional.empty();
+    /// Since when a snapshot has waited and no copy was made.
+    private volatile Optional<Duration> waitingSince = Optional.empty();
+
+    Copier(KnownSnapshots known, Schedule schedule, Upkeep upkeep, Told told, Executor threads) {
+        this.known = known;
+        this.schedule = schedule;
+        this.upkeep = upkeep;
+        this.told = told;
+        place = known.backups().secondPlace().orElseThrow();
+        clock = known.clock();
+        calls = new PlaceCalls(threads, clock);
+        quietOfLossesUntil = clock.elapsed();
+        checks = new CopyChecks(known, schedule, calls, told);
+        next = clock.elapsed();
+        known.backups().folder().snapshots().stream()
+                .filter(one -> one.isScheduled() && one.provenance().sequence().isEmpty())
+                .forEach(one -> ownUnnumbered.add(one.fileName()));
+    }
+
+    boolean isDue() {
+        return clock.elapsed().compareTo(next) >= 0;
+    }
+
+    Duration dueAt() {
+        return next;
+    }
+
+    /// For the thread that takes snapshots.
+    void wakeIfNeeded() {
+        if (waiting(known.withoutRecord()).isEmpty()) {
+            waitingSince = Optional.empty();
+            return;
+        }
+        var since = waitingSince.orElseGet(clock::elapsed);
+        waitingSince = Optional.of(since);
+        if (failingSince.isEmpty()) {
+            next = Collections.min(List.of(next, clock.elapsed()));
+            var allowed =
+                    Collections.max(List.of(schedule.every(), PlaceCalls.SHORT)).plus(schedule.grace());
+            if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
+                fault("no copy has got there for more than " + Times.words(allowed));
+            }
+        }
+    }
+
+    void fault(String why) {
+        told.fault(ScheduleState.Fault.COPY, place.name() + ": " + why);
+    }
+
+    /// Copies one snapshot at most, so that no cluster's backlog delays the others.
+    void tend(Brake brake) {
+        next = clock.elapsed().plus(schedule.poll());
+        wasRefusedInThisPass = false;
+        refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
+        try {
+            checks.check(known.list(calls, PlaceCalls.SHORT, brake), brake);
+            forgetLostCopies();
+            describe(brake);
+            prune(brake);
+            var waiting = waiting(known.catalog());
+            if (!waiting.isEmpty()) {
+                copy(waiting.getFirst(), brake);
+                prune(brake);
+            }
+            if (waiting.size() > 1) {
+                next = clock.elapsed();
+            }
+            failingSince = Optional.empty();
+            waitingSince = Optional.empty();
+            told.recovered(ScheduleState.Fault.COPY, told.text().copied(place));
+        } catch (Brake.GaveWay e) {
+            LOG.debug("the copies to {} wait: {}", place.name(), e.getMessage());
+        } catch (IOException e) {
+            failed(Causes.clause(e));
+        }
+    }
+
+    /// A short absence is no news while there is nothing to copy.
+    private void failed(String why) {
+        LOG.info("no copy to {} yet: {}", place.name(), why);
+        var since = failingSince.orElseGet(clock::elapsed);
+        failingSince = Optional.of(since);
+        next = clock.elapsed().plus(schedule.retry());
+        if (waitingSince.isPresent() || clock.elapsed().minus(since).compareTo(schedule.grace()) >= 0) {
+            fault(why);
+        }
+    }
+
+    /// Those that guard against a loss come first, then the newest.
+    private List<Snapshot> waiting(SnapshotCatalog catalog) {
+        return catalog.sound()
+                .filter(one -> one.proof().isPresent() && !one.isOfAnotherTool() && !isCopied(one))
+                .sorted(Comparator.comparing(one -> !catalog.guardsAgainstLoss(one)))
+                .toList();
+    }
+
+    private boolean isCopied(Snapshot one) {
+        return one.copy().equals(Optional.of(place.name()));
+    }
+
+    private void forgetLostCopies() throws IOException {
+        var there = known.offSite();
+        var lost = known.backups().folder().snapshots().stream()
+                .filter(file -> isCopied(file) && there.named(file.fileName()).isEmpty())
+                .toList();
+        for (var file : lost) {
+            known.update(file, Provenance::withoutCopy);
+        }
+        if (!lost.isEmpty() && clock.elapsed().compareTo(quietOfLossesUntil) >= 0) {
+            quietOfLossesUntil = clock.elapsed().plusDays(1);
+            told.say(told.text().lostCopies(lost.size()));
+        }
+    }
+
+    private void copy(Snapshot snapshot, Brake brake) throws IOException {
+        try {
+            if (!calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> place.put(snapshot, watched))) {
+                upkeep.noteDamage(snapshot, "it does not match its checksum");
+                return;
+            }
+        } catch (NoSuchFileException e) {
+            // Retention may have been quicker.
+            if (known.backups().named(snapshot.fileName()).isPresent()) {
+                throw e;
+            }
+            return;
+        }
+        checks.noteWritten(snapshot, known.list(calls, PlaceCalls.SHORT, brake));
+        if (known.offSite()
+                .sound()
+                .noneMatch(copy -> copy.fileName().equals(snapshot.fileName())
+                        && copy.sha256().equals(snapshot.sha256()))) {
+            throw new IOException("it took " + snapshot.fileName() + ", and does not list it whole");
+        }
+        known.update(snapshot, noted -> noted.copiedTo(place.name()));
+        LOG.info("copied {} to {}", snapshot.path(), place.name());
+    }
+
+    /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
+    private void describe(Brake brake) throws IOException {
+        var catalog = known.catalog();
+        for (var copy : known.state().offSite().orElseThrow().copies()) {
+            var found = catalog.named(copy.fileName()).orElse(copy);
+            var completed = copy.with(copy.provenance().completedBy(found.provenance()));
+            if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
+                if (known.backups().named(copy.fileName()).isEmpty()
+                        && catalog.lossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
+                    told.raise("held " + copy.fileName(), told.text().held(found));
+                }
+                attempt("rewrite the note of " + copy.fileName(), brake, watched -> {
+                    place.describe(completed, watched);
+                    return true;
+                });
+            }
+        }
+    }
+
+    /// The place must do without the bot's disk, so what guards against a loss there stays until better has arrived. A
+    /// copy that seems damaged may only lack its key.
+    private void prune(Brake brake) throws IOException {
+        var onDisk = known.onDisk();
+        var there = known.offSite();
+        var series = Provenance.Sequence.seriesOf(onDisk.all());
+        Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
+                || (one.isScheduled()
+                        && series.isPresent()
+                        && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
+        var expired = new Retention(schedule.keep(), isOwn, Set.of()).expired(known.catalog());
+        var hasDeleted = false;
+        for (var copy : there.sound().toList().reversed()) {
+            if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
+                hasDeleted |= attempt("delete " + copy.fileName(), brake, watched -> {
+                    place.delete(copy.fileName(), watched);
+                    return true;
+                });
+            }
+        }
+        if (hasDeleted) {
+            known.list(calls, PlaceCalls.SHORT, brake);
+        }
+    }
+
+    /// Returns whether it was done. After a failure, a listing tells a refusal from a place that is away.
+    private boolean attempt(String what, Brake brake, PlaceCalls.Call<Boolean> call) throws IOException {
+        if (refused.containsKey(what) || wasRefusedInThisPass) {
+            return false;
+        }
+        try {
+            return calls.call(PlaceCalls.SHORT, brake, call);
+        } catch (Brake.GaveWay e) {
+            throw e;
+        } catch (IOException e) {
+            known.list(calls, PlaceCalls.SHORT, brake);
+            LOG.info("I cannot {} in {}: {}", what, place.name(), Causes.clause(e));
+            refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
+            wasRefusedInThisPass = true;
+            return false;
+        }
+    }
+}

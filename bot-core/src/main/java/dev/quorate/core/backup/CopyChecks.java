@@ -1,0 +1,131 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.SecondPlace;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads copies back from the second place. That traffic may cost money, so it reads only a copy that has changed,
+/// those
+/// that a new bot depends on, and now and then one more in turn.
+final class CopyChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(CopyChecks.class);
+    private static final int SNAPSHOTS_PER_TURN = 24;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final KnownSnapshots known;
+    private final PlaceCalls calls;
+    private final Told told;
+    private final Duration betweenTurns;
+    private final Set<String> waiting = new LinkedHashSet<>();
+    private Optional<Map<String, String>> versions = Optional.empty();
+    private Duration nextTurn;
+    /// Begins elsewhere after each restart.
+    private long turn;
+
+    CopyChecks(KnownSnapshots known, Schedule schedule, PlaceCalls calls, Told told) {
+        this.known = known;
+        this.calls = calls;
+        this.told = told;
+        betweenTurns =
+                Collections.min(List.of(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN)));
+        nextTurn = known.clock().elapsed().plus(betweenTurns);
+        turn = known.clock().now().getEpochSecond();
+    }
+
+    void noteWritten(Snapshot snapshot, List<SecondPlace.Listed> listed) {
+        listed.stream()
+                .filter(copy -> copy.snapshot().fileName().equals(snapshot.fileName()))
+                .forEach(copy -> versions.ifPresent(seen -> seen.put(snapshot.fileName(), copy.version())));
+    }
+
+    /// Reads one copy at most, and tells once of each that is known to be damaged.
+    void check(List<SecondPlace.Listed> listed, Brake brake) throws Brake.GaveWay {
+        if (known.backups().secondPlace().orElseThrow().canOpen()) {
+            choose(listed);
+            for (var name : waiting.stream().limit(1).toList()) {
+                for (var copy : known.offSite().named(name).stream().toList()) {
+                    read(copy, brake);
+                }
+                waiting.remove(name);
+            }
+        }
+        for (var copy : known.state().offSite().orElseThrow().copies()) {
+            if (copy.is(Proof.Kind.DAMAGED)) {
+                var isOnDisk = known.backups()
+                        .named(copy.fileName())
+                        .filter(file -> !file.is(Proof.Kind.DAMAGED))
+                        .isPresent();
+                told.raise("damaged copy " + copy.fileName(), told.text().damagedCopy(copy, isOnDisk));
+            }
+        }
+    }
+
+    private void choose(List<SecondPlace.Listed> listed) {
+        var now = new TreeMap<String, String>();
+        listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
+        if (versions.isEmpty()) {
+            var there = known.offSite();
+            Stream.of(there.best(), there.latest())
+                    .flatMap(Optional::stream)
+                    .map(Snapshot::fileName)
+                    .filter(name -> known.backups().named(name).isEmpty())
+                    .forEach(waiting::add);
+        }
+        versions.ifPresent(before -> before.forEach((name, version) -> {
+            if (!now.getOrDefault(name, version).equals(version)) {
+                waiting.add(name);
+            }
+        }));
+        versions = Optional.of(now);
+        if (known.clock().elapsed().compareTo(nextTurn) >= 0 && !now.isEmpty()) {
+            nextTurn = known.clock().elapsed().plus(betweenTurns);
+            waiting.add(List.copyOf(now.keySet()).get(Math.floorMod(turn++, now.size())));
+        }
+    }
+
+    /// A copy that cannot be read, as in an archive tier, must not stop new ones.
+    private void read(Snapshot copy, Brake brake) throws Brake.GaveWay {
+        try {
+            if (!calls.call(PlaceCalls.toTransfer(copy), brake, watched -> sha256(copy, watched))
+                    .equals(copy.sha256())) {
+                known.noteDamagedCopy(copy.fileName(), "it does not match its checksum");
+            }
+        } catch (Brake.GaveWay e) {
+            throw e;
+        } catch (SecondPlace.DamagedCopy e) {
+            known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
+        } catch (IOException e) {
+            LOG.warn("the copy of {} was not read back: {}", copy.fileName(), Causes.clause(e));
+        }
+    }
+
+    private String sha256(Snapshot copy, Brake brake) throws IOException {
+        try (var bytes = known.backups().secondPlace().orElseThrow().open(copy.fileName(), brake)) {
+            var sum = MessageDigest.getInstance("SHA-256");
+            var buffer = new byte[BUFFER_BYTES];
+            for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
+                brake.check();
+                sum.update(buffer, 0, count);
+            }
+            return HexFormat.of().formatHex(sum.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
+}

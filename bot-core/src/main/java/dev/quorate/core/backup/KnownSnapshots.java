@@ -1,0 +1,158 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.SecondPlace;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Gathers what one cluster's catalog is made from. Taking, copying and restores share it, each on its own thread, and
+/// no lock is held while the second place is called.
+final class KnownSnapshots {
+    private final Backups backups;
+    private final Clock clock;
+    private final Supplier<Lineage> lineage;
+    private final Map<ScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
+    private final Map<String, Damage> damagedCopies = new ConcurrentHashMap<>();
+    private final Set<String> uncountable = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger notesWritten = new AtomicInteger();
+    private volatile List<SecondPlace.Listed> listed = List.of();
+    private volatile Optional<ScheduleState.OffSite> offSite = Optional.empty();
+
+    /// Holds for one version of a copy.
+    private record Damage(String version, Proof proof) {}
+
+    KnownSnapshots(Backups backups, Clock clock, Supplier<Lineage> lineage) {
+        this.backups = backups;
+        this.clock = clock;
+        this.lineage = lineage;
+    }
+
+    Backups backups() {
+        return backups;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    Lineage lineage() {
+        return lineage.get();
+    }
+
+    ScheduleState state() {
+        return new ScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
+    }
+
+    void setFault(ScheduleState.Fault fault, Optional<String> why) {
+        why.ifPresentOrElse(clause -> faults.put(fault, clause), () -> faults.remove(fault));
+    }
+
+    SnapshotCatalog catalog() {
+        return new SnapshotCatalog(backups.folder().snapshots(), offSite, lineage(), clock.now());
+    }
+
+    /// For what must also work while the record cannot be read.
+    SnapshotCatalog withoutRecord() {
+        return new SnapshotCatalog(backups.folder().snapshots(), offSite, Lineage.UNKNOWN, clock.now());
+    }
+
+    /// As it would be without the second place.
+    SnapshotCatalog onDisk() {
+        return new SnapshotCatalog(backups.folder().snapshots(), Optional.empty(), Lineage.UNKNOWN, clock.now());
+    }
+
+    /// As it would be without the bot's disk.
+    SnapshotCatalog offSite() {
+        return new SnapshotCatalog(List.of(), offSite, lineage(), clock.now());
+    }
+
+    /// Changes the note as it is now, if the file is still there.
+    synchronized void update(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
+        var now = backups.named(snapshot.fileName());
+        if (now.isPresent()) {
+            backups.folder().note(now.get().with(change.apply(now.get().provenance())));
+            notesWritten.incrementAndGet();
+        }
+    }
+
+    synchronized void delete(Snapshot snapshot) throws IOException {
+        backups.folder().delete(snapshot);
+    }
+
+    /// Counts the keys of the newest files that no restore test has counted.
+    void countKeys(int mostFiles, Brake brake) throws IOException {
+        var waiting = backups.folder().snapshots().stream()
+                .filter(one -> one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountable.contains(one.sha256()))
+                .limit(mostFiles)
+                .toList();
+        for (var one : waiting) {
+            countKeys(one, brake);
+        }
+    }
+
+    void countKeys(Snapshot file, Brake brake) throws IOException {
+        brake.check();
+        var count = backups.drill().keys(file, brake);
+        if (count.isPresent()) {
+            update(file, noted -> noted.counted(count.get()));
+        } else {
+            uncountable.add(file.sha256());
+        }
+    }
+
+    List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake brake) throws IOException {
+        var place = backups.secondPlace().orElseThrow();
+        var own = backups.folder().snapshots().stream().map(Snapshot::fileName).collect(Collectors.toSet());
+        var found = calls.call(within, brake, watched -> place.list(own, watched));
+        listed = found;
+        publish();
+        return found;
+    }
+
+    void noteDamagedCopy(String fileName, String why) {
+        listed.stream()
+                .filter(copy -> copy.snapshot().fileName().equals(fileName))
+                .forEach(copy -> damagedCopies.put(fileName, new Damage(copy.version(), damaged(why))));
+        publish();
+    }
+
+    private synchronized void publish() {
+        offSite = Optional.of(new ScheduleState.OffSite(
+                backups.secondPlace().orElseThrow().name(),
+                clock.now(),
+                listed.stream().map(this::judged).toList()));
+    }
+
+    private Snapshot judged(SecondPlace.Listed copy) {
+        var noted = copy.snapshot();
+        return Optional.ofNullable(damagedCopies.get(noted.fileName()))
+                .filter(damage -> damage.version().equals(copy.version()))
+                .map(Damage::proof)
+                .or(() -> copy.storedBytes() < noted.bytes()
+                        ? Optional.of(damaged("it is shorter than its note says"))
+                        : Optional.empty())
+                .map(proof -> noted.with(noted.provenance().with(proof)))
+                .orElse(noted);
+    }
+
+    private Proof damaged(String why) {
+        return new Proof(Proof.Kind.DAMAGED, clock.now(), why);
+    }
+}

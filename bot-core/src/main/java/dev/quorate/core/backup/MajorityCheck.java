@@ -1,0 +1,137 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberAgreement;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdReader;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Finds the members whose data is the cluster's, before a snapshot is taken from one of them.
+record MajorityCheck(Backups backups, Clock clock, Brake brake) {
+    /// - `differing`: where the members with other data are
+    record Candidate(
+            EndpointView.Answered member,
+            Optional<DataHash.Hashed> hash,
+            MemberAgreement agreement,
+            List<String> differing) {}
+
+    /// Returns a look at one cluster. If the endpoints answer for several, it is the expected one, or else the largest.
+    ClusterState look(Lineage lineage) throws IOException {
+        var byId = backups.source().answers().stream()
+                .collect(Collectors.groupingBy(
+                        view -> view.status().clusterId(), LinkedHashMap::new, Collectors.toList()));
+        return byId.values().stream()
+                .filter(views -> views.stream().anyMatch(MajorityCheck::isCurrent))
+                .max(Comparator.comparing((List<EndpointView.Answered> views) ->
+                                lineage.accepts(views.getFirst().status().clusterId()))
+                        .thenComparingInt(List::size))
+                .map(views ->
+                        new ClusterState(backups.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
+                .orElseThrow(() -> new IOException("no member answers me with a quorum"));
+    }
+
+    /// Returns the members with which most others agree, the leader last. Writes wait while the leader hashes, so that
+    /// of
+    /// a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
+    List<Candidate> candidates(ClusterState seen, boolean differedLastTime) throws IOException {
+        var spared = seen.answered().stream()
+                .filter(view -> leads(view) && view.status().dbInUseBytes() > EtcdReader.LARGE_BYTES)
+                .map(EndpointView::endpoint)
+                .toList();
+        if (!spared.isEmpty() && !differedLastTime && seen.answered().size() > 2) {
+            var followers = compared(seen, spared);
+            if (followers.getFirst().agreement().isMajority()) {
+                return followers;
+            }
+        }
+        return compared(seen, List.of());
+    }
+
+    private List<Candidate> compared(ClusterState first, List<Url> spared) throws IOException {
+        try {
+            var seen = backups.source().withHashes(first, url -> !spared.contains(url) && mayGoOn(), clock);
+            brake.check();
+            var all = seen.answered().stream()
+                    .filter(MajorityCheck::isCurrent)
+                    .sorted(Comparator.comparing(MajorityCheck::leads))
+                    .map(view -> candidate(view, seen))
+                    .toList();
+            var bySupport = Comparator.comparingInt(
+                            (Candidate one) -> one.agreement().agreeing())
+                    .thenComparingInt(one -> -one.differing().size());
+            var best = Collections.max(all, bySupport);
+            return all.stream().filter(one -> bySupport.compare(one, best) == 0).toList();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Keeper.Ended();
+        }
+    }
+
+    private boolean mayGoOn() {
+        try {
+            brake.check();
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Candidate candidate(EndpointView.Answered view, ClusterState seen) {
+        var id = view.status().memberId();
+        var voters = ((EndpointView.Current) view.reading())
+                .members().stream().filter(Member::voter).toList();
+        var hash = hashOf(id, seen);
+        var agreeing = voters.stream()
+                .filter(voter -> voter.id().equals(id) || (hash.isPresent() && hash.equals(hashOf(voter.id(), seen))))
+                .toList();
+        var differing =
+                voters.stream().filter(voter -> differ(id, voter.id(), seen)).toList();
+        return new Candidate(
+                view,
+                hash,
+                new MemberAgreement(
+                        agreeing.size(),
+                        voters.size(),
+                        differing.stream().map(Member::id).toList()),
+                differing.stream().map(Member::where).toList());
+    }
+
+    /// Compares only these two, so that a third member without a hash hides nothing.
+    private static boolean differ(MemberId one, MemberId other, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return false;
+        }
+        var pair = health;
+        for (var member : health.members()) {
+            pair = (member.id().equals(one) || member.id().equals(other)) ? pair : pair.without(member.id());
+        }
+        return DataComparison.of(seen, pair) instanceof DataComparison.Different;
+    }
+
+    private static Optional<DataHash.Hashed> hashOf(MemberId member, ClusterState seen) {
+        return seen.hashes().get(member) instanceof DataHash.Hashed hashed ? Optional.of(hashed) : Optional.empty();
+    }
+
+    private static boolean isCurrent(EndpointView.Answered view) {
+        return view.reading() instanceof EndpointView.Current;
+    }
+
+    private static boolean leads(EndpointView.Answered view) {
+        return view.status().memberId().equals(view.status().leader());
+    }
+}

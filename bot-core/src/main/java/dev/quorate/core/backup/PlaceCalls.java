@@ -1,0 +1,114 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.layout.Times;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Gives calls to the second place a deadline. Nothing can end a call into a mount that hangs, so each runs on a thread
+/// of its own and is left behind. Until it returns, further calls fail at once and take no more threads.
+final class PlaceCalls {
+    /// For everything but a transfer. The first listing reads every note.
+    static final Duration SHORT = Duration.ofMinutes(10);
+
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final long SLOWEST_BYTES_A_SECOND = 128 << 10;
+    private static final long POLL_MILLIS = 50;
+
+    private final Executor threads;
+    private final Clock clock;
+    private final Set<Watchdog> running = ConcurrentHashMap.newKeySet();
+
+    interface Call<T> {
+        T run(Brake watched) throws IOException;
+    }
+
+    PlaceCalls(Executor threads, Clock clock) {
+        this.threads = threads;
+        this.clock = clock;
+    }
+
+    static Duration toTransfer(Snapshot snapshot) {
+        return SHORT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
+    }
+
+    <T> T call(Duration within, Brake brake, Call<T> call) throws IOException {
+        brake.check();
+        if (running.stream().anyMatch(earlier -> earlier.isLeftBehind)) {
+            throw new IOException("it still hangs. Check its server and its mount");
+        }
+        var watchdog = new Watchdog(within, brake);
+        var task = new FutureTask<>(() -> {
+            running.add(watchdog);
+            try {
+                return call.run(watchdog);
+            } finally {
+                running.remove(watchdog);
+            }
+        });
+        threads.execute(task);
+        try {
+            while (true) {
+                try {
+                    return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException _) {
+                    watchdog.needProgress();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Keeper.Ended();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException("a call to the second place broke off", e);
+        } finally {
+            watchdog.isLeftBehind = true;
+        }
+    }
+
+    /// A call that works checks its brake all the time.
+    private final class Watchdog implements Brake {
+        private final Duration within;
+        private final Brake brake;
+        private final Duration began = clock.elapsed();
+        private volatile Duration checked = began;
+        private volatile boolean isLeftBehind;
+
+        Watchdog(Duration within, Brake brake) {
+            this.within = within;
+            this.brake = brake;
+        }
+
+        @Override
+        public void check() throws IOException {
+            checked = clock.elapsed();
+            if (isLeftBehind) {
+                throw new GaveWay("nobody waits for this any more");
+            }
+            brake.check();
+            needProgress();
+        }
+
+        void needProgress() throws IOException {
+            var now = clock.elapsed();
+            if (now.minus(checked).compareTo(SILENCE) > 0) {
+                throw new IOException(
+                        "it has not answered for " + Times.words(SILENCE) + ". Check its server and its mount");
+            }
+            if (now.minus(began).compareTo(within) > 0) {
+                throw new IOException("it took more than " + Times.words(within));
+            }
+        }
+    }
+}

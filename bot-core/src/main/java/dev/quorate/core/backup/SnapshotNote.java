@@ -1,0 +1,213 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.MemberAgreement;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.notice.Escaped;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The text of the `.properties` file beside a snapshot or its copy. Only time, size, checksum and revision are
+/// required, and unknown keys are ignored.
+public final class SnapshotNote {
+    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
+    private static final int LONGEST_REASON = 200;
+    private static final Instant LAST_DATE = Instant.parse("9999-12-31T00:00:00Z");
+
+    private final Properties note = new Properties();
+
+    private SnapshotNote() {}
+
+    public static SnapshotNote parse(byte[] text) {
+        var parsed = new SnapshotNote();
+        try {
+            parsed.note.load(new ByteArrayInputStream(text));
+        } catch (IOException | IllegalArgumentException _) {
+            parsed.note.clear();
+        }
+        return parsed;
+    }
+
+    public static SnapshotNote of(Snapshot snapshot, Optional<String> endpoint) {
+        var made = new SnapshotNote();
+        made.set("time", snapshot.at());
+        made.set("bytes", snapshot.bytes());
+        made.set("sha256", snapshot.sha256());
+        made.set("revision", snapshot.revision());
+        endpoint.ifPresent(url -> made.set("endpoint", url));
+        made.setOrigin(snapshot.provenance());
+        made.setFindings(snapshot.provenance());
+        return made;
+    }
+
+    /// This note is not encrypted, so it leaves out the words of a test, which may quote etcd. It adds what can
+    /// otherwise be read from the file.
+    public static SnapshotNote forCopy(Snapshot snapshot) {
+        var known = snapshot.provenance().withoutCopy();
+        var made = of(snapshot.with(snapshot.keyCount().map(known::counted).orElse(known)), Optional.empty());
+        List.of("proof.detail", "proof.keys", "proof.keys.unleased", "proof.keys.permanent")
+                .forEach(made.note::remove);
+        snapshot.alarms().stream()
+                .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
+                .forEach(alarm -> made.set("alarm.corrupt", alarm.member()));
+        return made;
+    }
+
+    private void setOrigin(Provenance known) {
+        set("maker", known.maker());
+        set("purpose", known.purpose());
+        known.cluster().ifPresent(id -> set("cluster", id.hex()));
+        known.sequence().ifPresent(sequence -> {
+            set("series", sequence.series());
+            set("series.number", sequence.number());
+        });
+        known.hash().ifPresent(hash -> {
+            set("hash", hash.hash());
+            set("hash.revision", hash.revision());
+            set("hash.compacted", hash.compactRevision());
+        });
+        known.agreement().ifPresent(found -> {
+            set("voters", found.voters());
+            set("voters.agreeing", found.agreeing());
+            set(
+                    "voters.differing",
+                    found.differing().stream().map(MemberId::hex).collect(Collectors.joining(",")));
+        });
+    }
+
+    private void setFindings(Provenance known) {
+        known.keys()
+                .ifPresent(
+                        count -> setKeys("keys", OptionalLong.of(count.keys()), count.unleased(), count.permanent()));
+        known.proof().ifPresent(proof -> {
+            set("proof", proof.kind());
+            set("proof.time", proof.at());
+            set("proof.detail", proof.detail());
+            setKeys("proof.keys", proof.keys(), proof.unleasedKeys(), proof.permanentKeys());
+        });
+        known.copy().ifPresent(place -> set("copy", place));
+        known.held().ifPresent(why -> set("held", why));
+        known.keysLost().ifPresent(lost -> {
+            set("lost.revision", lost.revision());
+            set("lost.time", lost.at());
+        });
+    }
+
+    private void setKeys(String key, OptionalLong all, OptionalLong unleased, OptionalLong permanent) {
+        all.ifPresent(keys -> set(key, keys));
+        unleased.ifPresent(keys -> set(key + ".unleased", keys));
+        permanent.ifPresent(keys -> set(key + ".permanent", keys));
+    }
+
+    private void set(String key, Object value) {
+        note.setProperty(key, value.toString());
+    }
+
+    /// A colon in a value needs no escape, and scripts read the times.
+    public byte[] bytes() throws IOException {
+        var text = new ByteArrayOutputStream();
+        note.store(text, "a verified etcd snapshot; sha256 is that of the whole file");
+        return text.toString(StandardCharsets.ISO_8859_1).replace("\\:", ":").getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    public Optional<String> endpoint() {
+        return text("endpoint");
+    }
+
+    /// Empty if the note is damaged. `unnamed` is the maker if it names none.
+    public Optional<Snapshot> snapshot(String path, Provenance.Maker unnamed) {
+        try {
+            var alarms = text("alarm.corrupt")
+                    .map(member -> new Alarm(MemberId.parse(member).orElse(MemberId.NOBODY), Alarm.Kind.CORRUPT))
+                    .stream()
+                    .toList();
+            return text("sha256")
+                    .filter(SHA_256.asMatchPredicate())
+                    .map(sha256 -> new Snapshot(
+                            time("time"),
+                            path,
+                            number("bytes"),
+                            sha256,
+                            number("revision"),
+                            alarms,
+                            provenance(unnamed)));
+        } catch (IllegalArgumentException | DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Provenance provenance(Provenance.Maker unnamed) {
+        return new Provenance(
+                text("maker").map(Provenance.Maker::valueOf).orElse(unnamed),
+                text("cluster").flatMap(ClusterId::parse),
+                text("hash")
+                        .map(_ ->
+                                new DataHash.Hashed(number("hash.revision"), number("hash.compacted"), number("hash"))),
+                text("proof")
+                        .map(kind -> new Proof(
+                                Proof.Kind.valueOf(kind),
+                                time("proof.time"),
+                                note.getProperty("proof.detail", ""),
+                                count("proof.keys"),
+                                count("proof.keys.unleased"),
+                                count("proof.keys.permanent"))),
+                text("copy"),
+                text("held").map(why -> Escaped.cut(Escaped.label(why), LONGEST_REASON)),
+                origin(),
+                text("keys")
+                        .map(_ -> new KeyCount(
+                                number("revision"), number("keys"), count("keys.unleased"), count("keys.permanent"))),
+                text("lost.revision").map(_ -> new Provenance.KeysLost(number("lost.revision"), time("lost.time"))));
+    }
+
+    private Provenance.Origin origin() {
+        var differing = Arrays.stream(note.getProperty("voters.differing", "").split(",", -1))
+                .flatMap(id -> MemberId.parse(id).stream())
+                .toList();
+        return new Provenance.Origin(
+                text("series").map(series -> new Provenance.Sequence(series, number("series.number"))),
+                text("purpose").map(Provenance.Purpose::valueOf).orElse(Provenance.Purpose.UNKNOWN),
+                text("voters")
+                        .map(voters -> new MemberAgreement(
+                                Integer.parseInt(note.getProperty("voters.agreeing", "")),
+                                Integer.parseInt(voters),
+                                differing)));
+    }
+
+    private Optional<String> text(String key) {
+        return Optional.ofNullable(note.getProperty(key));
+    }
+
+    private Instant time(String key) {
+        var time = Instant.parse(note.getProperty(key, ""));
+        if (Math.abs(time.getEpochSecond()) > LAST_DATE.getEpochSecond()) {
+            throw new DateTimeException("no clock shows this");
+        }
+        return time;
+    }
+
+    private long number(String key) {
+        return Long.parseLong(note.getProperty(key, ""));
+    }
+
+    private OptionalLong count(String key) {
+        return text(key).stream().mapToLong(Long::parseLong).findFirst();
+    }
+}
