@@ -44,7 +44,8 @@ final class DecryptedCopy extends InputStream {
                 }
             });
         } catch (IOException | RuntimeException _) {
-            throw blame("no key in `key-file` opens the copy, or its start is damaged");
+            throw failureOfPlace.orElseGet(() ->
+                    new SecondPlace.DamagedCopy("no key in `key-file` opens the copy, or its start is damaged", true));
         }
     }
 
@@ -59,12 +60,9 @@ final class DecryptedCopy extends InputStream {
         try {
             return plain.read(bytes, offset, length);
         } catch (IOException | RuntimeException _) {
-            throw blame("it was cut or changed after it was encrypted");
+            throw failureOfPlace.orElseGet(
+                    () -> new SecondPlace.DamagedCopy("it was cut or changed after it was encrypted"));
         }
-    }
-
-    private IOException blame(String damage) {
-        return failureOfPlace.orElseGet(() -> new SecondPlace.DamagedCopy(damage));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class FolderShelfTest extends PlaceContract {
@@ -50,13 +51,17 @@ final class FolderShelfTest extends PlaceContract {
             var name =
                     (hour < 2100 ? "prod-scheduled-" : "prod-") + at.toString().replaceAll("[-:]", "") + ".db";
             Files.createFile(folder.resolve(name + ".age"));
-            Files.writeString(folder.resolve(name + ".properties"), "time=" + at + "\nbytes=1\nrevision=" + hour);
+            Files.writeString(
+                    folder.resolve(name + ".properties"),
+                    "time=" + at + "\nbytes=1\nsha256=" + "ab".repeat(32) + "\nrevision=" + hour);
         }
 
         assertThat(place().list(Brake.NEVER))
                 .extracting(Snapshot::revision)
                 .startsWith(2100L, 2099L)
                 .endsWith(101L);
+        assertThat(place().list(Set.of("prod-scheduled-20250101T000000Z.db"), Brake.NEVER))
+                .anyMatch(copy -> copy.snapshot().revision() == 0);
     }
 
     @Test

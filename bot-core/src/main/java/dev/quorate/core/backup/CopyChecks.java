@@ -102,16 +102,30 @@ final class CopyChecks {
     /// A copy that cannot be read, as in an archive tier, must not stop new ones.
     private void read(Snapshot copy, Brake brake) throws Brake.GaveWay {
         try {
-            if (!calls.call(PlaceCalls.toTransfer(copy), brake, watched -> sha256(copy, watched))
-                    .equals(copy.sha256())) {
-                known.noteDamagedCopy(copy.fileName(), "it does not match its checksum");
-            }
+            calls.call(PlaceCalls.toTransfer(copy), brake, watched -> verify(copy, watched));
         } catch (Brake.GaveWay e) {
             throw e;
-        } catch (SecondPlace.DamagedCopy e) {
-            known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
         } catch (IOException e) {
             LOG.warn("the copy of {} was not read back: {}", copy.fileName(), Causes.clause(e));
+        }
+    }
+
+    /// Damage goes into the copy's note, so that a restart does not forget it and another bot learns of it.
+    private boolean verify(Snapshot copy, Brake brake) throws IOException {
+        try {
+            if (!sha256(copy, brake).equals(copy.sha256())) {
+                throw new SecondPlace.DamagedCopy("it does not match its checksum");
+            }
+            return true;
+        } catch (SecondPlace.DamagedCopy e) {
+            known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
+            if (!e.mayOnlyLackItsKey()) {
+                known.backups()
+                        .secondPlace()
+                        .orElseThrow()
+                        .describe(known.offSite().named(copy.fileName()).orElse(copy), brake);
+            }
+            return false;
         }
     }
 

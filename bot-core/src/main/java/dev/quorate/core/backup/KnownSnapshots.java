@@ -1,5 +1,6 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
@@ -11,6 +12,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -31,6 +34,8 @@ final class KnownSnapshots {
     private final Map<ScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
     private final Map<String, Damage> damagedCopies = new ConcurrentHashMap<>();
     private final Set<String> uncountable = ConcurrentHashMap.newKeySet();
+    /// Those of another bot may have come after these files, but not after any later one.
+    private final Set<String> filesAtStart;
     private final AtomicInteger notesWritten = new AtomicInteger();
     private volatile List<SecondPlace.Listed> listed = List.of();
     private volatile Optional<ScheduleState.OffSite> offSite = Optional.empty();
@@ -42,6 +47,11 @@ final class KnownSnapshots {
         this.backups = backups;
         this.clock = clock;
         this.lineage = lineage;
+        filesAtStart = backups.secondPlace().isPresent() ? fileNames() : Set.of();
+    }
+
+    private Set<String> fileNames() {
+        return backups.folder().snapshots().stream().map(Snapshot::fileName).collect(Collectors.toSet());
     }
 
     Backups backups() {
@@ -119,11 +129,55 @@ final class KnownSnapshots {
 
     List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake brake) throws IOException {
         var place = backups.secondPlace().orElseThrow();
-        var own = backups.folder().snapshots().stream().map(Snapshot::fileName).collect(Collectors.toSet());
+        var own = fileNames();
         var found = calls.call(within, brake, watched -> place.list(own, watched));
         listed = found;
+        renumber();
         publish();
         return found;
+    }
+
+    /// A bot that takes over does not wait for the second place, so it numbers its first snapshots by its clock. If
+    /// either
+    /// bot's clock was wrong, this moves them behind the other's.
+    synchronized void renumber() throws IOException {
+        var files = backups.folder().snapshots();
+        var series = Provenance.Sequence.seriesOf(files);
+        Predicate<Snapshot> isOwn = one ->
+                one.provenance().sequence().map(Provenance.Sequence::series).equals(series);
+        var theirs = listed.stream()
+                .map(SecondPlace.Listed::snapshot)
+                .filter(isOwn.negate())
+                .max(Comparator.comparingLong(Snapshot::number));
+        if (series.isEmpty() || theirs.isEmpty()) {
+            return;
+        }
+        var lastCopied = listed.stream()
+                .map(SecondPlace.Listed::snapshot)
+                .filter(isOwn)
+                .mapToLong(Snapshot::number)
+                .max()
+                .orElse(0);
+        var later = files.stream()
+                .filter(isOwn)
+                .filter(file -> file.number() > lastCopied)
+                .sorted(Comparator.comparingLong(Snapshot::number))
+                .dropWhile(file -> !isAfter(file, theirs.get()))
+                .toList();
+        var number = theirs.get().number();
+        for (var file : later) {
+            number = Math.max(number + 1, file.number());
+            var sequence = new Provenance.Sequence(series.get(), number);
+            if (number != file.number()) {
+                update(file, noted -> noted.numbered(sequence));
+            }
+        }
+    }
+
+    private boolean isAfter(Snapshot file, Snapshot copy) {
+        return !filesAtStart.contains(file.fileName())
+                || file.at().isAfter(copy.at())
+                || Copy.of(file, Lineage.UNKNOWN).isAheadOf(Copy.of(copy, Lineage.UNKNOWN));
     }
 
     void noteDamagedCopy(String fileName, String why) {

@@ -47,8 +47,8 @@ final class PlaceCalls {
             throw new IOException("it still hangs. Check its server and its mount");
         }
         var watchdog = new Watchdog(within, brake);
+        running.add(watchdog);
         var task = new FutureTask<>(() -> {
-            running.add(watchdog);
             try {
                 return call.run(watchdog);
             } finally {

@@ -164,7 +164,7 @@ public final class SnapshotNote {
                         .map(kind -> new Proof(
                                 Proof.Kind.valueOf(kind),
                                 time("proof.time"),
-                                note.getProperty("proof.detail", ""),
+                                Escaped.line(note.getProperty("proof.detail", "its note says so")),
                                 count("proof.keys"),
                                 count("proof.keys.unleased"),
                                 count("proof.keys.permanent"))),
@@ -182,7 +182,9 @@ public final class SnapshotNote {
                 .flatMap(id -> MemberId.parse(id).stream())
                 .toList();
         return new Provenance.Origin(
-                text("series").map(series -> new Provenance.Sequence(series, number("series.number"))),
+                text("series")
+                        .map(series -> new Provenance.Sequence(
+                                series, Math.clamp(number("series.number"), 0, Long.MAX_VALUE / 2))),
                 text("purpose").map(Provenance.Purpose::valueOf).orElse(Provenance.Purpose.UNKNOWN),
                 text("voters")
                         .map(voters -> new MemberAgreement(

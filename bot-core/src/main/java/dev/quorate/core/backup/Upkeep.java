@@ -75,6 +75,7 @@ final class Upkeep {
         var pause = schedule.poll();
         try {
             brake.check();
+            known.renumber();
             if (prove(brake)) {
                 pause = Duration.ZERO;
             }

@@ -12,7 +12,10 @@ final class KeyDecline {
     /// Percent of the peak. For each, the last snapshot that had as many keys is remembered.
     private static final List<Integer> LEVELS = List.of(100, 97, 90, 75, 50);
     private static final int NEARLY_ALL = LEVELS.get(1);
-    private static final Duration SAME_INCIDENT = Duration.ofDays(1);
+    private static final int MOST = 75;
+    /// In lengths of the last fall.
+    private static final int LONGEST_LEAD = 10;
+    /// A cluster that has lived so long with fewer keys does not seem to miss them.
     private static final Duration STALE = Duration.ofDays(7);
 
     private final List<Snapshot> levels;
@@ -61,16 +64,29 @@ final class KeyDecline {
         var fromLast = count(last).isDeletedAt(next);
         if (fromLast || count(start).isDeletedAt(next)) {
             var top = (fromLast && hasPercent(last, NEARLY_ALL, start)) ? last : start;
-            var hasPaused = !hasPercent(top, 75, peak()) && isWithin(peak(), SAME_INCIDENT, top);
-            return Stream.of(hasPaused ? peak() : top, top, fromLast ? last : top)
+            var hasPaused = hasShrunk() && !hasPercent(top, NEARLY_ALL, peak()) && beganShortlyBefore(top, next);
+            return Stream.concat(fullest().stream().filter(_ -> hasPaused), Stream.of(top, fromLast ? last : top))
                     .distinct()
                     .toList();
         }
-        if (!count(peak()).isDeletedAt(next)) {
-            return List.of();
-        }
-        // The peak may be a busy day of long ago.
+        return count(peak()).isDeletedAt(next) ? fullest() : List.of();
+    }
+
+    /// Whether the earlier decline and this fall are one loss. Revisions tell that too, in case the clock has jumped.
+    private boolean beganShortlyBefore(Snapshot top, KeyCount end) {
+        var began = levels.get(1);
+        return isWithin(began, STALE, top)
+                || top.revision() - began.revision() <= LONGEST_LEAD * (end.revision() - top.revision());
+    }
+
+    /// The peak may be a busy day of long ago.
+    private List<Snapshot> fullest() {
         return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
+    }
+
+    /// Whether more than a quarter of the keys have gone since the peak.
+    boolean hasShrunk() {
+        return !hasPercent(last, MOST, peak());
     }
 
     /// Of the snapshots that are held for one loss, returns the newest that has nearly as many keys as any.
@@ -97,6 +113,6 @@ final class KeyDecline {
     }
 
     private static boolean isWithin(Snapshot earlier, Duration time, Snapshot later) {
-        return Duration.between(earlier.at(), later.at()).compareTo(time) <= 0;
+        return Duration.between(earlier.at(), later.at()).abs().compareTo(time) <= 0;
     }
 }

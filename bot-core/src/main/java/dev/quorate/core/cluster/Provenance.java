@@ -66,7 +66,8 @@ public record Provenance(
     /// When and why it was taken, and what the other members said then.
     public record Origin(Optional<Sequence> sequence, Purpose purpose, Optional<MemberAgreement> agreement) {}
 
-    /// The snapshots that one bot saves are a series. Their numbers grow, whatever its clock does.
+    /// The snapshots that one bot saves are a series. Numbers grow from one snapshot to the next, whatever the clock
+    /// does, and also from one bot to the next.
     public record Sequence(String series, long number) {
         private static final int NAME_LENGTH = 16;
 
@@ -84,12 +85,7 @@ public record Provenance(
         public static Sequence next(List<Snapshot> files, Instant now, String sha256) {
             var series = seriesOf(files)
                     .orElseGet(() -> Fingerprint.sha256(now + sha256).substring(0, NAME_LENGTH));
-            var last = files.stream()
-                    .flatMap(file -> file.provenance().sequence().stream())
-                    .filter(one -> one.series.equals(series))
-                    .mapToLong(Sequence::number)
-                    .max()
-                    .orElse(0);
+            var last = files.stream().mapToLong(Snapshot::number).max().orElse(0);
             return new Sequence(series, Math.max(last + 1, now.toEpochMilli()));
         }
     }

@@ -124,4 +124,9 @@ public record Snapshot(
     public Optional<String> copy() {
         return provenance.copy();
     }
+
+    /// Its place in the order of taking, or 0 if it has none.
+    public long number() {
+        return provenance.sequence().map(Provenance.Sequence::number).orElse(0L);
+    }
 }

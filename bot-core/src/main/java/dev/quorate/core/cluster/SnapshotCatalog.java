@@ -270,10 +270,17 @@ public final class SnapshotCatalog {
                 .filter(good -> good.provenance().keysLost().isPresent()
                         || !(Copy.of(good, lineage).isOutdatedBy(Copy.of(one, lineage))
                                 || isEmpty(good)
-                                || (isOfAnotherCluster(good)
-                                        && !good.provenance()
-                                                .cluster()
-                                                .equals(one.provenance().cluster()))));
+                                || isInterlude(good)));
+    }
+
+    /// Whether a stranger answered for a while. An unknown id before all known ones may be from before this bot's time.
+    private boolean isInterlude(Snapshot one) {
+        return isOfAnotherCluster(one)
+                && olderThan(one)
+                        .anyMatch(older -> older.provenance()
+                                .cluster()
+                                .filter(lineage::knows)
+                                .isPresent());
     }
 
     private List<Snapshot> heldWith(Snapshot good, Snapshot before) {

@@ -19,7 +19,7 @@ final class SnapshotLosses {
     private static final int MOST_GRADUAL = 5;
 
     private final Map<String, Snapshot> held = new HashMap<>();
-    private final List<Snapshot> earlierPeaks = new ArrayList<>();
+    private final List<KeyDecline> ended = new ArrayList<>();
     private final Set<Provenance.KeysLost> sinceBreak = new HashSet<>();
     private Optional<KeyDecline> decline = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
@@ -43,10 +43,12 @@ final class SnapshotLosses {
         return held.getOrDefault(one.fileName(), one);
     }
 
-    /// The file names of those that stay until the number of keys has recovered.
+    /// The file names of those that stay until the number of keys has recovered. A peak stays for good if many
+    /// keys had already gone before the snapshot that is held.
     Set<String> neededForTheirKeys() {
-        var unmatched =
-                earlierPeaks.stream().filter(peak -> !KeyDecline.hasPercent(lastCounted.orElseThrow(), 100, peak));
+        var unmatched = ended.stream()
+                .filter(one -> one.hasShrunk() || !KeyDecline.hasPercent(lastCounted.orElseThrow(), 100, one.peak()))
+                .map(KeyDecline::peak);
         return Stream.concat(unmatched, decline.stream().flatMap(KeyDecline::needed))
                 .map(Snapshot::fileName)
                 .collect(Collectors.toSet());
@@ -107,7 +109,7 @@ final class SnapshotLosses {
     }
 
     private void endDecline() {
-        decline.map(KeyDecline::peak).ifPresent(earlierPeaks::add);
+        decline.ifPresent(ended::add);
         decline = Optional.empty();
     }
 }

@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
 
 /// Puts snapshots into the order in which they were taken.
 ///
-/// Neither dates nor revisions are enough: a clock can be wrong, and a cluster can lose data. So each bot numbers its
-/// own snapshots. Between two series the dates decide as long as they are credible, and otherwise [Copy] does.
+/// Neither dates nor revisions are enough: a clock can be wrong, and a cluster can lose data. So snapshots are
+/// numbered. Those without a number are placed by their dates as long as these are credible, and otherwise by [Copy].
 record SnapshotOrder(Lineage lineage, Instant now) {
     private record Dated(Snapshot snapshot, boolean isCredible) {}
 
     List<Snapshot> newestFirst(List<Snapshot> snapshots) {
         return snapshots.stream()
-                .collect(Collectors.groupingBy(this::series, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(this::kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(this::inOrder)
@@ -29,16 +29,16 @@ record SnapshotOrder(Lineage lineage, Instant now) {
     }
 
     /// Snapshots without a number have only their dates, which compare among those of one kind.
-    private String series(Snapshot one) {
+    private String kind(Snapshot one) {
         return one.provenance()
                 .sequence()
-                .map(Provenance.Sequence::series)
+                .map(_ -> "numbered")
                 .orElseGet(() -> one.isOfAnotherTool() + "/" + one.isDatedAfter(now));
     }
 
-    private List<Dated> inOrder(List<Snapshot> series) {
-        var sorted = series.stream()
-                .sorted(Comparator.comparingLong(SnapshotOrder::number)
+    private List<Dated> inOrder(List<Snapshot> ofOneKind) {
+        var sorted = ofOneKind.stream()
+                .sorted(Comparator.comparingLong(Snapshot::number)
                         .thenComparing(Snapshot::at)
                         .reversed())
                 .toList();
@@ -47,15 +47,11 @@ record SnapshotOrder(Lineage lineage, Instant now) {
                 .toList();
     }
 
-    private boolean isCredible(List<Snapshot> series, int at) {
-        var one = series.get(at);
+    private boolean isCredible(List<Snapshot> ofOneKind, int at) {
+        var one = ofOneKind.get(at);
         return !one.isDatedAfter(now)
-                && (at == 0 || !one.isDatedAfter(series.get(at - 1).at()))
-                && (at == series.size() - 1 || !series.get(at + 1).isDatedAfter(one.at()));
-    }
-
-    private static long number(Snapshot one) {
-        return one.provenance().sequence().map(Provenance.Sequence::number).orElse(0L);
+                && (at == 0 || !one.isDatedAfter(ofOneKind.get(at - 1).at()))
+                && (at == ofOneKind.size() - 1 || !ofOneKind.get(at + 1).isDatedAfter(one.at()));
     }
 
     private List<Dated> merge(List<Dated> first, List<Dated> second) {

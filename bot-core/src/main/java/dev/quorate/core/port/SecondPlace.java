@@ -34,8 +34,19 @@ public interface SecondPlace {
     final class DamagedCopy extends IOException {
         private static final long serialVersionUID = 1;
 
+        private final boolean mayOnlyLackItsKey;
+
         public DamagedCopy(String why) {
+            this(why, false);
+        }
+
+        public DamagedCopy(String why, boolean mayOnlyLackItsKey) {
             super(why);
+            this.mayOnlyLackItsKey = mayOnlyLackItsKey;
+        }
+
+        public boolean mayOnlyLackItsKey() {
+            return mayOnlyLackItsKey;
         }
     }
 

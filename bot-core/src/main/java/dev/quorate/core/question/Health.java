@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// `health`: the state, then cause and next step, then one line per member.
-
 public record Health() implements Question {
     private static final int MOST_FINDINGS = 6;
 

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -54,7 +55,9 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
     }
 
     private String proof(Proof proof) {
-        var when = Snapshot.since(proof.at(), seen.at()) + " ago";
+        var when = Duration.between(seen.at(), proof.at()).toMinutes() > 0
+                ? "at an unknown time"
+                : Snapshot.since(proof.at(), seen.at()) + " ago";
         if (!catalog.isOnDisk(snapshot) && proof.kind() != Proof.Kind.DAMAGED) {
             return "By its note, it was " + proof.kind().word() + " " + when + ".";
         }

@@ -12,7 +12,6 @@ import dev.quorate.core.finding.Layer;
 import java.util.List;
 
 /// The first line of `health` and `diagnose`: what clients get from the cluster now.
-
 public final class StateLine {
     private StateLine() {}
 

@@ -276,12 +276,13 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     void a_new_bot_whose_latest_copy_is_damaged_names_the_older_ones() throws Exception {
         periods(2);
         var older = folder.snapshots().getLast().fileName();
-        Files.write(home.resolve("second/prod/" + newest().fileName() + ".age"), new byte[100]);
+        Files.write(home.resolve("second/prod/" + newest().fileName() + ".age"), new byte[1 << 20]);
         restart("empty");
 
         assertThat(((SnapshotSupply.Failed) obtain("latest")).refusal().instead())
                 .contains(older);
-        assertThat(obtain(older)).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(newest().fileName()).isEqualTo(older);
     }
 
     @Test

@@ -123,4 +123,13 @@ class DeletedKeysTest {
         assertThat(finding.summary()).contains("4988 of 5000 keys", "compacted up to revision 8000");
         assertThat(finding.cures()).flatMap(Cure::lines).containsExactly("restore cluster from before.db");
     }
+
+    @Test
+    void the_snapshot_of_a_repair_does_not_say_that_the_deletion_was_meant() throws InterruptedException {
+        bot.cluster.wipe(2);
+        finishes("replace member 10.0.1.2");
+
+        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.answer("alice", "health")).contains("needs attention", "were deleted");
+    }
 }

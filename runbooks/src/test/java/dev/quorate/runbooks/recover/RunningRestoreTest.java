@@ -231,4 +231,27 @@ class RunningRestoreTest {
                 .contains("Milder cure", "10.0.1.3")
                 .doesNotContain("I see nothing wrong");
     }
+
+    @Test
+    void a_restore_that_is_asked_again_after_an_abort_means_the_same_snapshot() throws InterruptedException {
+        writesUntil(11, () -> bot.stops("bob"));
+        restores(RESTORE);
+        aborts();
+        bot.dieAndReturn();
+
+        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.answer("alice", "preview " + RESTORE))
+                .contains("from " + bot.cluster.snapshots().getLast().fileName(), "right before a restore")
+                .doesNotContain("may lose less");
+    }
+
+    @Test
+    void a_snapshot_dated_in_the_future_does_not_stand_in_for_that_of_a_plan() throws InterruptedException {
+        bot.clock.set(Duration.ofDays(-30));
+
+        assertThat(restores("save snapshot").text()).startsWith("done: ");
+        assertThat(bot.cluster.snapshots()).hasSize(2);
+        assertThat(bot.answer("alice", "preview " + RESTORE))
+                .contains("from " + bot.cluster.snapshots().getFirst().fileName());
+    }
 }

@@ -1,0 +1,190 @@
+package dev.quorate.runbooks.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.backup.KeepPolicy;
+import dev.quorate.core.backup.SnapshotSupply;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.testing.Await;
+import dev.quorate.runbooks.stage.PlanText;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// One fault at a time, and what the room and the card then say.
+final class KeeperFaultsTest {
+    private final SnapshottingBot bot = new SnapshottingBot(KeepPolicy.last(2), Runnable::run);
+    private final CountingCluster cluster = bot.cluster;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void a_member_with_other_data_is_told_once_and_sends_no_snapshot(int member) {
+        cluster.odd.add(Scene.client(member));
+
+        bot.periods(3);
+
+        assertThat(cluster.taken).hasSize(3).noneMatch(CountingCluster.Truth::isOdd);
+        assertThat(bot.room).singleElement().asString().contains("differ: the data on 10.0.1." + member);
+        assertThat(bot.answer("snapshots")).contains("2 of 3 voters agreed, and 1 differed.");
+    }
+
+    @Test
+    void without_a_majority_the_last_agreed_snapshot_stays_and_the_card_names_it() {
+        cluster.down.add(Scene.client(2));
+        bot.periods(1);
+        assertThat(bot.room).as("a member that is only down").isEmpty();
+        cluster.odd.add(Scene.client(1));
+
+        bot.periods(4);
+
+        assertThat(bot.restorePlan("latest").remarks())
+                .anyMatch(remark -> remark.contains(
+                        "A majority had that of `" + cluster.taken.getFirst().name()));
+        assertThat(bot.room).singleElement().asString().contains("No majority agrees");
+    }
+
+    @Test
+    void the_leader_of_a_large_database_hashes_only_if_the_followers_differ() {
+        cluster.bytes = 1L << 30;
+        bot.periods(1);
+        assertThat(cluster.hashed).containsExactly(Scene.client(1), Scene.client(2));
+
+        cluster.odd.add(Scene.client(1));
+        bot.periods(1);
+
+        assertThat(cluster.hashed).contains(Scene.client(3));
+        assertThat(cluster.taken).noneMatch(CountingCluster.Truth::isOdd);
+    }
+
+    @Test
+    void snapshots_of_a_stranger_are_not_latest_and_push_out_nothing() {
+        bot.periods(2);
+        cluster.id = new ClusterId(0xbad);
+
+        bot.periods(4);
+
+        assertThat(SnapshottingBot.restoredBy(bot.restorePlan("latest")))
+                .isEqualTo(cluster.taken.get(1).name());
+        assertThat(cluster.folder.files).hasSize(4);
+        assertThat(PlanText.card(bot.restorePlan(cluster.taken.getLast().name())))
+                .contains("is of cluster bad");
+    }
+
+    @Test
+    void only_a_requested_snapshot_says_that_a_deletion_was_meant() {
+        bot.periods(1);
+        cluster.keys = 30;
+        bot.periods(3);
+        bot.planSaves(Provenance.Purpose.BEFORE_REPAIR);
+        bot.periods(1);
+        assertThat(bot.advised()).isEqualTo(cluster.taken.getFirst().name());
+
+        bot.planSaves(Provenance.Purpose.REQUESTED);
+
+        assertThat(bot.advised()).isEqualTo("latest");
+    }
+
+    @Test
+    void restore_tests_that_run_out_of_memory_stop_until_somebody_allows_them() {
+        cluster.duringTest = () -> {
+            throw new RestoreDrill.OutOfMemory("etcd ran out of memory");
+        };
+        bot.periods(4);
+        bot.restart();
+        bot.periods(4);
+
+        assertThat(cluster.restoreTests).hasSize(3);
+        assertThat(bot.place.copies).containsKey(cluster.taken.getLast().name());
+        assertThat(bot.room).hasSize(2).last().asString().contains("delete /snapshots/.unfinished-tests");
+
+        cluster.duringTest = Brake.NEVER;
+        cluster.folder.remember(SnapshotFolder.Memo.UNFINISHED_TESTS, Set.of());
+        bot.periods(1);
+        assertThat(bot.room.getLast()).contains("work again");
+    }
+
+    @Test
+    void a_restore_test_that_ended_with_the_bot_is_not_repeated_but_one_that_gave_way_is() {
+        cluster.duringTest = () -> {
+            throw new Brake.GaveWay("a plan runs");
+        };
+        IntStream.range(0, 5).forEach(_ -> bot.after(Duration.ofMinutes(5)));
+        cluster.duringTest = () -> {
+            throw new UnknownError("killed");
+        };
+        assertThatThrownBy(() -> bot.after(Duration.ofMinutes(5))).hasMessage("killed");
+
+        bot.restart();
+        bot.after(Duration.ofMinutes(5));
+
+        assertThat(cluster.restoreTests).hasSize(6);
+        assertThat(bot.answer("snapshots")).contains("its restore test never ended");
+    }
+
+    @Test
+    void the_faults_of_a_watched_cluster_are_left_to_the_watch_and_outlive_a_restart() {
+        bot.isWatched = true;
+        bot.restart();
+        bot.place.state = MemoryPlace.State.FULL;
+        bot.periods(1);
+        cluster.folder.isFull = true;
+        bot.periods(2);
+
+        bot.restart();
+
+        assertThat(bot.keeper.state(Scene.NAME).faults())
+                .containsOnlyKeys(ScheduleState.Fault.COPY, ScheduleState.Fault.LATE);
+        assertThat(bot.room).isEmpty();
+    }
+
+    @Test
+    void a_call_that_never_returns_stops_neither_snapshots_nor_a_restore() {
+        var thawed = new CountDownLatch(1);
+        var stuck = new AtomicInteger();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var hung = new SnapshottingBot(KeepPolicy.last(2), threads);
+            hung.place.beforeCall = () -> {
+                stuck.incrementAndGet();
+                Await.latch("the mount", thawed);
+            };
+            try {
+                tickUntil(
+                        hung,
+                        () -> stuck.get() > 0
+                                && hung.cluster.taken.size() > 3
+                                && hung.room.stream().anyMatch(text -> text.startsWith("I cannot copy")));
+                var asked = threads.submit(() -> hung.keeper.obtain(Scene.NAME, "latest", _ -> {}));
+                tickUntil(hung, asked::isDone);
+
+                assertThat(Await.result("the restore", asked))
+                        .isInstanceOf(SnapshotSupply.Ready.class)
+                        .asString()
+                        .contains("may have a better snapshot");
+                assertThat(stuck).as("one thread for copies, one for restores").hasValueLessThanOrEqualTo(2);
+            } finally {
+                thawed.countDown();
+            }
+        }
+    }
+
+    private static void tickUntil(SnapshottingBot running, BooleanSupplier isReached) {
+        Await.until("the schedule", () -> {
+            running.after(Duration.ofMinutes(10));
+            return isReached.getAsBoolean();
+        });
+    }
+}

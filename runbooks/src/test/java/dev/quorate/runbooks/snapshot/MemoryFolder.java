@@ -1,0 +1,102 @@
+package dev.quorate.runbooks.snapshot;
+
+import dev.quorate.core.backup.SnapshotNote;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.SnapshotFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// A bot's disk. The content of a snapshot is its name, and notes pass through their real text.
+final class MemoryFolder implements SnapshotFolder {
+    final Map<String, Snapshot> files = new ConcurrentHashMap<>();
+    volatile boolean isFull;
+    private final Map<Memo, Set<String>> memos = new ConcurrentHashMap<>();
+
+    @Override
+    public Path path() {
+        return Path.of("/snapshots");
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return files.values().stream()
+                .sorted(Comparator.comparing(Snapshot::at).reversed())
+                .toList();
+    }
+
+    @Override
+    public Disk.Room room() {
+        return new Disk.Room("/snapshots", isFull ? 1 << 20 : 1L << 36, 1L << 37);
+    }
+
+    @Override
+    public void note(Snapshot snapshot) throws IOException {
+        files.put(
+                snapshot.fileName(),
+                SnapshotNote.parse(SnapshotNote.of(snapshot, Optional.empty()).bytes())
+                        .snapshot("/snapshots/" + snapshot.fileName(), Provenance.Maker.PLAN)
+                        .orElseThrow());
+    }
+
+    @Override
+    public void delete(Snapshot snapshot) {
+        files.remove(snapshot.fileName());
+    }
+
+    @Override
+    public void sweep(String prefix) {}
+
+    @Override
+    public boolean hasChanged(Snapshot snapshot) {
+        return false;
+    }
+
+    @Override
+    public List<String> broken() {
+        return List.of();
+    }
+
+    @Override
+    public Optional<StoredChange> lastChange(Snapshot snapshot) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void receive(Snapshot described, InputStream bytes, Brake brake) throws IOException {
+        if (!Fingerprint.sha256(new String(bytes.readAllBytes(), StandardCharsets.UTF_8))
+                .equals(described.sha256())) {
+            throw new SecondPlace.DamagedCopy("it does not match its checksum");
+        }
+        note(described);
+    }
+
+    @Override
+    public boolean adopt(String fileName, Instant now) {
+        return false;
+    }
+
+    @Override
+    public Set<String> recall(Memo memo) {
+        return memos.getOrDefault(memo, Set.of());
+    }
+
+    @Override
+    public void remember(Memo memo, Set<String> lines) {
+        memos.put(memo, Set.copyOf(lines));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.runbooks.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.backup.SnapshotNote;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.rehearsal.SettableClock;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// A second place that can stall, fill up, forbid deleting, and have files lost or spoiled.
+final class MemoryPlace implements SecondPlace {
+    final Map<String, Listed> copies = new ConcurrentHashMap<>();
+    final Set<String> spoiled = ConcurrentHashMap.newKeySet();
+    volatile State state = State.WORKING;
+    /// Runs before each call, and may block it without asking the brake.
+    volatile Runnable beforeCall = () -> {};
+    private final SettableClock clock;
+    private final AtomicInteger versions = new AtomicInteger();
+
+    enum State {
+        WORKING,
+        STALLED,
+        FULL,
+        LOCKED
+    }
+
+    MemoryPlace(SettableClock clock) {
+        this.clock = clock;
+    }
+
+    boolean hasSound(String name) {
+        return copies.containsKey(name) && !spoiled.contains(name);
+    }
+
+    void spoil(String name) {
+        spoiled.add(name);
+        copies.computeIfPresent(
+                name, (_, copy) -> new Listed(copy.snapshot(), copy.storedBytes(), "v" + versions.incrementAndGet()));
+    }
+
+    private void enter(Brake brake, State... refusing) throws IOException {
+        beforeCall.run();
+        brake.check();
+        for (var waits = 0; state == State.STALLED; waits++) {
+            assertThat(waits).as("a call has a deadline").isLessThan(1000);
+            clock.advance(Duration.ofSeconds(20));
+            brake.check();
+        }
+        if (List.of(refusing).contains(state)) {
+            throw new IOException("it is " + state);
+        }
+    }
+
+    @Override
+    public String name() {
+        return "/second";
+    }
+
+    @Override
+    public boolean put(Snapshot snapshot, Brake brake) throws IOException {
+        enter(brake, State.FULL);
+        store(snapshot, "v" + versions.incrementAndGet());
+        spoiled.remove(snapshot.fileName());
+        return true;
+    }
+
+    @Override
+    public void describe(Snapshot snapshot, Brake brake) throws IOException {
+        enter(brake, State.FULL, State.LOCKED);
+        store(snapshot, Objects.requireNonNull(copies.get(snapshot.fileName())).version());
+    }
+
+    private void store(Snapshot snapshot, String version) throws IOException {
+        var noted = SnapshotNote.parse(SnapshotNote.forCopy(snapshot).bytes())
+                .snapshot(snapshot.fileName(), Provenance.Maker.FETCH)
+                .orElseThrow();
+        copies.put(noted.fileName(), new Listed(noted, noted.bytes() + 200, version));
+    }
+
+    @Override
+    public List<Listed> list(Set<String> wanted, Brake brake) throws IOException {
+        enter(brake);
+        return List.copyOf(copies.values());
+    }
+
+    @Override
+    public boolean canOpen() {
+        return true;
+    }
+
+    @Override
+    public InputStream open(String fileName, Brake brake) throws IOException {
+        enter(brake);
+        if (!copies.containsKey(fileName)) {
+            throw new NoSuchFileException(fileName);
+        }
+        return new ByteArrayInputStream(
+                (spoiled.contains(fileName) ? "rot" : fileName).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void delete(String fileName, Brake brake) throws IOException {
+        enter(brake, State.LOCKED);
+        copies.remove(fileName);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.quorate.runbooks.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.backup.Backups;
+import dev.quorate.core.backup.KeepPolicy;
+import dev.quorate.core.backup.Keeper;
+import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.backup.SnapshotSource;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.SnapshotUses;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.question.Questions;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.runbooks.recover.RestoreCluster;
+import dev.quorate.runbooks.stage.Flavor;
+import dev.quorate.runbooks.stage.SceneFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The real keeper, `snapshots`, the advice and the restore's card, over ports in memory.
+final class SnapshottingBot {
+    static final Duration EVERY = Duration.ofHours(6);
+    private static final Pattern ADVISED = Pattern.compile("restore cluster from (\\S+)");
+
+    final SettableClock clock = new SettableClock(Scene.AT);
+    final CountingCluster cluster = new CountingCluster(clock);
+    final MemoryPlace place = new MemoryPlace(clock);
+    final List<String> room = new CopyOnWriteArrayList<>();
+    Lineage lineage = Lineage.of(Scene.CLUSTER);
+    boolean isWatched;
+    Keeper keeper;
+    private final KeepPolicy keep;
+    private final Executor threads;
+
+    SnapshottingBot(KeepPolicy keep, Executor threads) {
+        this.keep = keep;
+        this.threads = threads;
+        restart();
+    }
+
+    void restart() {
+        keeper = new Keeper(
+                List.of(new Backups(
+                        Scene.NAME,
+                        Optional.of(new Schedule(EVERY, keep)),
+                        new SnapshotSource(cluster, CountingCluster.ENDPOINTS),
+                        cluster.folder,
+                        cluster,
+                        Optional.of(place))),
+                new Keeper.Context(List::of, _ -> lineage, _ -> isWatched, (_, text) -> room.add(text)),
+                () -> true,
+                clock,
+                threads);
+    }
+
+    void after(Duration time) {
+        clock.advance(time);
+        keeper.tick();
+    }
+
+    /// Clients write meanwhile. The odd seconds keep a clock that was set back from repeating a name.
+    void periods(int count) {
+        for (var period = 0; period < count; period++) {
+            cluster.revision += 500;
+            after(EVERY.plusSeconds(7));
+            after(Duration.ofMinutes(5));
+        }
+    }
+
+    /// Returns the name of the snapshot.
+    String planSaves(Provenance.Purpose purpose) {
+        clock.advance(Duration.ofMinutes(1));
+        var name = "plan-" + cluster.taken.size() + ".db";
+        var via = CountingCluster.ENDPOINTS.stream()
+                .filter(url -> !cluster.odd.contains(url))
+                .findFirst()
+                .orElseThrow();
+        var _ = cluster.save(new EtcdCall.Save(name), via, EVERY, SnapshotReader.Transfer.TO_THE_END);
+        var saved = new HashMap<>(lineage.snapshots().saved());
+        saved.put(name, purpose);
+        record(lineage.had(), new SnapshotUses(saved, lineage.snapshots().restored()));
+        return name;
+    }
+
+    /// As the plan does: a new id, and a jump of the revision.
+    void restores(String name) {
+        cluster.keys = cluster.truth(name).keys();
+        cluster.revision = cluster.taken.stream()
+                        .mapToLong(CountingCluster.Truth::revision)
+                        .max()
+                        .orElseThrow()
+                + 1_000_000_000;
+        cluster.id = new ClusterId(cluster.revision);
+        record(
+                Stream.concat(lineage.had().stream(), Stream.of(cluster.id)).toList(),
+                new SnapshotUses(lineage.snapshots().saved(), Optional.of(name)));
+    }
+
+    private void record(List<ClusterId> had, SnapshotUses uses) {
+        lineage = new Lineage(had, Set.copyOf(had), 0, Set.of(), Map.of(), uses);
+    }
+
+    /// A look after all disks of the cluster were lost.
+    ClusterState allLost() {
+        var scene = SceneFactory.OLD.of(3);
+        IntStream.rangeClosed(1, 3)
+                .forEach(host -> scene.silent(host).host(host, Flavor::idle).host(host, SceneHost::wiped));
+        var seen = scene.state();
+        return new ClusterState(Scene.NAME, clock.now(), seen.endpoints(), seen.hosts(), cluster.folder.snapshots())
+                .with(lineage)
+                .with(keeper.state(Scene.NAME));
+    }
+
+    Plan restorePlan(String word) {
+        var planned = keeper.obtain(Scene.NAME, word, _ -> {})
+                .on(new RestoreCluster()
+                        .plan(
+                                new Ask(
+                                        "restore-cluster",
+                                        Scene.NAME,
+                                        Map.of("SNAPSHOT", new Ask.ForName(word)),
+                                        Optional.of("a test"),
+                                        "alice"),
+                                allLost()));
+        assertThat(planned).isInstanceOf(Plan.class);
+        var plan = (Plan) planned;
+        assertThat(cluster.folder.files).containsKey(restoredBy(plan));
+        return plan;
+    }
+
+    static String restoredBy(Plan plan) {
+        return plan.actions(Action.SendSnapshot.class)
+                .findFirst()
+                .orElseThrow()
+                .fileName()
+                .replace("/snapshots/", "");
+    }
+
+    /// The file name, or `latest`.
+    String advised() {
+        return ADVISED.matcher(answer("diagnose"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    String answer(String question) {
+        return Questions.all().stream()
+                .filter(one -> one.phrase()
+                        .parts()
+                        .getFirst()
+                        .equals(Phrase.of(question).parts().getFirst()))
+                .findFirst()
+                .orElseThrow()
+                .answer(Optional.empty(), allLost(), Planner.NONE)
+                .text();
+    }
+}
