@@ -44,12 +44,13 @@ final class BackupText {
         return "All voters of " + backups.cluster() + " have the same data again.";
     }
 
-    String damagedCopy(Snapshot copy, boolean isOnDisk) {
+    String damagedCopy(Snapshot copy, boolean isOnDisk, int more) {
         return lines(
                 "The copy of " + name(copy) + " in "
                         + backups.secondPlace().orElseThrow().name() + " is damaged: "
                         + copy.proof().orElseThrow().detail() + ".",
-                isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.",
+                (isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.")
+                        + (more == 0 ? "" : " Other damaged copies: " + more + "."),
                 ask("snapshots"));
     }
 

@@ -103,17 +103,9 @@ final class Copier {
         wasRefusedInThisPass = false;
         refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
         try {
-            checks.check(known.list(calls, PlaceCalls.SHORT, brake), brake);
-            forgetLostCopies();
-            describe(brake);
-            prune(brake);
-            var waiting = waiting(known.catalog());
-            if (!waiting.isEmpty()) {
-                copy(waiting.getFirst(), brake);
-                prune(brake);
-            }
-            if (waiting.size() > 1) {
-                next = clock.elapsed();
+            var listed = listOrCopyBlindly(brake);
+            if (listed.isPresent()) {
+                reconcile(listed.get(), brake);
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
@@ -125,13 +117,47 @@ final class Copier {
         }
     }
 
+    /// A place may allow nothing but writing. It still gets its copies, and the notes on disk are then all that is
+    /// known.
+    private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake brake) throws IOException {
+        try {
+            return Optional.of(known.list(calls, PlaceCalls.SHORT, brake));
+        } catch (Brake.GaveWay e) {
+            throw e;
+        } catch (IOException e) {
+            var snapshot = waiting(known.onDisk()).stream().findFirst().orElseThrow(() -> e);
+            if (put(snapshot, brake)) {
+                noteCopied(snapshot);
+                known.forgetListing();
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void reconcile(List<SecondPlace.Listed> listed, Brake brake) throws IOException {
+        checks.check(listed, brake);
+        forgetLostCopies();
+        describe(brake);
+        prune(brake);
+        var waiting = waiting(known.catalog());
+        if (!waiting.isEmpty()) {
+            copy(waiting.getFirst(), brake);
+            prune(brake);
+        }
+        if (waiting.size() > 1) {
+            next = clock.elapsed();
+        }
+    }
+
     /// A short absence is no news while there is nothing to copy.
     private void failed(String why) {
         LOG.info("no copy to {} yet: {}", place.name(), why);
         var since = failingSince.orElseGet(clock::elapsed);
         failingSince = Optional.of(since);
         next = clock.elapsed().plus(schedule.retry());
-        if (waitingSince.isPresent() || clock.elapsed().minus(since).compareTo(schedule.grace()) >= 0) {
+        var isGone = known.state().offSite().isPresent()
+                && clock.elapsed().minus(since).compareTo(schedule.grace()) >= 0;
+        if (isGone || !waiting(known.withoutRecord()).isEmpty()) {
             fault(why);
         }
     }
@@ -162,17 +188,23 @@ final class Copier {
         }
     }
 
-    private void copy(Snapshot snapshot, Brake brake) throws IOException {
+    /// Returns false if the file is damaged, or retention was quicker.
+    private boolean put(Snapshot snapshot, Brake brake) throws IOException {
         try {
-            if (!calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> place.put(snapshot, watched))) {
-                upkeep.noteDamage(snapshot, "it does not match its checksum");
-                return;
+            if (calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> place.put(snapshot, watched))) {
+                return true;
             }
+            upkeep.noteDamage(snapshot, "it does not match its checksum");
         } catch (NoSuchFileException e) {
-            // Retention may have been quicker.
             if (known.backups().named(snapshot.fileName()).isPresent()) {
                 throw e;
             }
+        }
+        return false;
+    }
+
+    private void copy(Snapshot snapshot, Brake brake) throws IOException {
+        if (!put(snapshot, brake)) {
             return;
         }
         checks.noteWritten(snapshot, known.list(calls, PlaceCalls.SHORT, brake));
@@ -182,6 +214,10 @@ final class Copier {
                         && copy.sha256().equals(snapshot.sha256()))) {
             throw new IOException("it took " + snapshot.fileName() + ", and does not list it whole");
         }
+        noteCopied(snapshot);
+    }
+
+    private void noteCopied(Snapshot snapshot) throws IOException {
         known.update(snapshot, noted -> noted.copiedTo(place.name()));
         LOG.info("copied {} to {}", snapshot.path(), place.name());
     }

@@ -65,15 +65,22 @@ final class CopyChecks {
                 waiting.remove(name);
             }
         }
-        for (var copy : known.state().offSite().orElseThrow().copies()) {
-            if (copy.is(Proof.Kind.DAMAGED)) {
-                var isOnDisk = known.backups()
-                        .named(copy.fileName())
-                        .filter(file -> !file.is(Proof.Kind.DAMAGED))
-                        .isPresent();
-                told.raise("damaged copy " + copy.fileName(), told.text().damagedCopy(copy, isOnDisk));
-            }
+        var untold = known.state().offSite().orElseThrow().copies().stream()
+                .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !told.hasTold(key(copy)))
+                .toList();
+        if (!untold.isEmpty()) {
+            var isOnDisk = known.backups()
+                    .named(untold.getFirst().fileName())
+                    .filter(file -> !file.is(Proof.Kind.DAMAGED))
+                    .isPresent();
+            told.raiseAll(
+                    untold.stream().map(CopyChecks::key).toList(),
+                    told.text().damagedCopy(untold.getFirst(), isOnDisk, untold.size() - 1));
         }
+    }
+
+    private static String key(Snapshot copy) {
+        return "damaged copy " + copy.fileName();
     }
 
     private void choose(List<SecondPlace.Listed> listed) {

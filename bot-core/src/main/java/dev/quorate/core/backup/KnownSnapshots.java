@@ -180,6 +180,10 @@ final class KnownSnapshots {
                 || Copy.of(file, Lineage.UNKNOWN).isAheadOf(Copy.of(copy, Lineage.UNKNOWN));
     }
 
+    void forgetListing() {
+        offSite = Optional.empty();
+    }
+
     void noteDamagedCopy(String fileName, String why) {
         listed.stream()
                 .filter(copy -> copy.snapshot().fileName().equals(fileName))

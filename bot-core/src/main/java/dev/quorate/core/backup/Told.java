@@ -3,6 +3,7 @@ package dev.quorate.core.backup;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -100,10 +101,18 @@ final class Told {
         }
     }
 
-    synchronized void raise(String key, String words) {
-        if (!told.contains(key)) {
+    synchronized boolean hasTold(String key) {
+        return told.contains(key);
+    }
+
+    void raise(String key, String words) {
+        raiseAll(List.of(key), words);
+    }
+
+    synchronized void raiseAll(List<String> keys, String words) {
+        if (!told.containsAll(keys)) {
             say(words);
-            told.add(key);
+            told.addAll(keys);
             keep();
         }
     }

@@ -64,19 +64,24 @@ final class KeyDecline {
         var fromLast = count(last).isDeletedAt(next);
         if (fromLast || count(start).isDeletedAt(next)) {
             var top = (fromLast && hasPercent(last, NEARLY_ALL, start)) ? last : start;
-            var hasPaused = hasShrunk() && !hasPercent(top, NEARLY_ALL, peak()) && beganShortlyBefore(top, next);
-            return Stream.concat(fullest().stream().filter(_ -> hasPaused), Stream.of(top, fromLast ? last : top))
+
+            return Stream.concat(beforeAPause(top, next.revision()).stream(), Stream.of(top, fromLast ? last : top))
                     .distinct()
                     .toList();
         }
         return count(peak()).isDeletedAt(next) ? fullest() : List.of();
     }
 
-    /// Whether the earlier decline and this fall are one loss. Revisions tell that too, in case the clock has jumped.
-    private boolean beganShortlyBefore(Snapshot top, KeyCount end) {
+    /// Returns the fullest snapshots, if the fall from `top` to this revision only continues an earlier one. Revisions
+    /// tell
+    /// that too, in case the clock has jumped.
+    List<Snapshot> beforeAPause(Snapshot top, long end) {
         var began = levels.get(1);
-        return isWithin(began, STALE, top)
-                || top.revision() - began.revision() <= LONGEST_LEAD * (end.revision() - top.revision());
+        var isClose = isWithin(began, STALE, top)
+                || top.revision() - began.revision() <= LONGEST_LEAD * (end - top.revision());
+        return (isClose && !hasPercent(last, MOST, peak()) && !hasPercent(top, NEARLY_ALL, peak()))
+                ? fullest()
+                : List.of();
     }
 
     /// The peak may be a busy day of long ago.
@@ -84,9 +89,9 @@ final class KeyDecline {
         return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
     }
 
-    /// Whether more than a quarter of the keys have gone since the peak.
+    /// Whether more than a few keys have gone since the peak.
     boolean hasShrunk() {
-        return !hasPercent(last, MOST, peak());
+        return !hasPercent(last, NEARLY_ALL, peak());
     }
 
     /// Of the snapshots that are held for one loss, returns the newest that has nearly as many keys as any.

@@ -32,6 +32,7 @@ final class SnapshotLosses {
             }
             one.keyCount().ifPresent(count -> noteKeys(one, count));
             if (one.provenance().held().isPresent()) {
+                one.provenance().keysLost().ifPresent(lost -> extendHold(one, lost));
                 endDecline();
                 one.provenance().keysLost().ifPresentOrElse(sinceBreak::add, sinceBreak::clear);
             }
@@ -43,7 +44,7 @@ final class SnapshotLosses {
         return held.getOrDefault(one.fileName(), one);
     }
 
-    /// The file names of those that stay until the number of keys has recovered. A peak stays for good if many
+    /// The file names of those that stay until the number of keys has recovered. A peak stays for good if some
     /// keys had already gone before the snapshot that is held.
     Set<String> neededForTheirKeys() {
         var unmatched = ended.stream()
@@ -100,6 +101,14 @@ final class SnapshotLosses {
             endDecline();
         }
         decline.ifPresentOrElse(known -> known.add(one), () -> decline = Optional.of(new KeyDecline(one)));
+    }
+
+    /// A new bot that could not see the second place may have held only the end of a loss.
+    private void extendHold(Snapshot one, Provenance.KeysLost lost) {
+        for (var good :
+                decline.map(known -> known.beforeAPause(one, lost.revision())).orElse(List.of())) {
+            hold(good, "most of its " + good.keyCount().orElseThrow().words() + " were deleted", Optional.of(lost));
+        }
     }
 
     private void hold(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {

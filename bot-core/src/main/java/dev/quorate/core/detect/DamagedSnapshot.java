@@ -33,6 +33,11 @@ final class DamagedSnapshot implements Detector {
     public List<Finding> in(ClusterState seen) {
         return seen.catalog().all().stream()
                 .limit(1)
+                // The catalog has the copy in place of a file that has rotted.
+                .map(newest -> seen.snapshots().stream()
+                        .filter(file -> file.fileName().equals(newest.fileName()))
+                        .findFirst()
+                        .orElse(newest))
                 .filter(newest -> newest.is(Proof.Kind.DAMAGED))
                 .map(newest -> finding(newest, seen))
                 .toList();

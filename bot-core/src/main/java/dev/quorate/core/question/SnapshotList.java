@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Snapshot;
@@ -75,6 +76,15 @@ record SnapshotList() implements Question {
                     Row.text("A restore loses every write since its snapshot. First see whether a milder cure fits:"),
                     Row.command("diagnose")));
             return Report.of(rows).offering(List.of("diagnose"));
+        }
+        // `save snapshot` would say that a deletion was meant.
+        var rescue = catalog.best()
+                .filter(_ -> catalog.betterThan(all.getFirst()).isPresent())
+                .map(best -> "preview " + BotCommand.restore(best).typed());
+        if (rescue.isPresent()) {
+            rows.addAll(List.of(
+                    Row.text("If the loss was not intended, see what a restore would do:"), Row.command(rescue.get())));
+            return Report.of(rows).offering(List.of(rescue.get()));
         }
         rows.addAll(List.of(Row.text("To take one now:"), Row.command("save snapshot")));
         return Report.of(rows).offering(List.of("save snapshot"));

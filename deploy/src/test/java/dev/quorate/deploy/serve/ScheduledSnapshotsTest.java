@@ -129,11 +129,12 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         after(Duration.ofMinutes(1));
         after(Duration.ofMinutes(1));
         assertThat(Findings.in(new ClusterState(
-                        PROD,
-                        clock.now(),
-                        List.of(port.look(etcd.url(), Await.DEADLINE)),
-                        List.of(),
-                        port.snapshots())))
+                                PROD,
+                                clock.now(),
+                                List.of(port.look(etcd.url(), Await.DEADLINE)),
+                                List.of(),
+                                port.snapshots())
+                        .with(keeper.state(PROD))))
                 .anyMatch(finding -> finding.code().id().equals("snapshot-damaged"));
 
         assertThat(obtain(spoiled.fileName())).isEqualTo(new SnapshotSupply.Ready(List.of()));

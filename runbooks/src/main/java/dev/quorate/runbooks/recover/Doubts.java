@@ -80,15 +80,20 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 + figures(one) + ". After that one, " + one.provenance().held().orElseThrow() + "."));
         catalog.fullerThan(snapshot)
                 .filter(one -> !losses.contains(one))
-                .ifPresent(one ->
-                        doubts.add("The older snapshot `" + one.fileName() + "` has more keys " + figures(one) + "."));
+                .ifPresent(one -> doubts.add((one.keyCount()
+                                        .orElseThrow()
+                                        .isHalvedAt(snapshot.keyCount().orElseThrow())
+                                ? "WARNING: "
+                                : "")
+                        + "The older snapshot `" + one.fileName() + "` has more keys " + figures(one) + "."));
         catalog.newerThan(snapshot).stream()
                 .findFirst()
                 .ifPresent(newest -> catalog.flaw(newest)
                         .map(SnapshotCatalog.Flaw::clause)
                         .or(() -> catalog.betterThan(newest).map(_ -> "it is from after a loss of data"))
-                        .ifPresent(why -> doubts.add("The newest snapshot is `" + newest.fileName() + "` "
-                                + figures(newest) + ", but " + why + ".")));
+                        .ifPresent(why -> doubts.add(
+                                (catalog.isOfAnotherCluster(newest) ? "WARNING: " : "") + "The newest snapshot is `"
+                                        + newest.fileName() + "` " + figures(newest) + ", but " + why + ".")));
         return doubts;
     }
 

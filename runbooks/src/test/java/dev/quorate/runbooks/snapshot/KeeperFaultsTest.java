@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
 import dev.quorate.core.port.SnapshotFolder;
@@ -186,5 +187,40 @@ final class KeeperFaultsTest {
             running.after(Duration.ofMinutes(10));
             return isReached.getAsBoolean();
         });
+    }
+
+    @Test
+    void a_place_that_allows_only_writing_gets_every_copy_without_a_complaint() {
+        bot.place.allowsListing = false;
+        bot.periods(3);
+        bot.restart();
+        IntStream.range(0, 3).forEach(_ -> bot.after(Duration.ofHours(1)));
+
+        assertThat(bot.place.copies).hasSize(3);
+        assertThat(bot.room).isEmpty();
+        assertThat(bot.answer("snapshots")).contains("last seen in /second");
+    }
+
+    @Test
+    void after_a_loss_the_list_ends_with_the_restore_and_not_with_the_command_that_accepts_it() {
+        bot.periods(1);
+        assertThat(SnapshottingBot.answer("snapshots", bot.look(Scene.of(3)))).endsWith("save snapshot");
+        cluster.keys = 30;
+
+        bot.periods(3);
+
+        assertThat(SnapshottingBot.answer("snapshots", bot.look(Scene.of(3))))
+                .endsWith("preview restore cluster from "
+                        + cluster.taken.getFirst().name());
+    }
+
+    @Test
+    void a_date_in_the_future_is_overruled_by_the_revision_where_there_is_no_number() {
+        var misdated = new Snapshot(Scene.AT.plus(Duration.ofDays(30)), "/old.db", 1, "sum", 5);
+        var last = new Snapshot(Scene.AT.minusSeconds(60), "/last.db", 1, "sum", 9);
+
+        assertThat(SnapshottingBot.answer(
+                        "snapshots", Scene.of(3).snapshot(misdated, last).state()))
+                .containsSubsequence("is 1 min old", "`last.db`", "`old.db`: dated in the future");
     }
 }

@@ -26,6 +26,7 @@ final class MemoryPlace implements SecondPlace {
     final Map<String, Listed> copies = new ConcurrentHashMap<>();
     final Set<String> spoiled = ConcurrentHashMap.newKeySet();
     volatile State state = State.WORKING;
+    volatile boolean allowsListing = true;
     /// Runs before each call, and may block it without asking the brake.
     volatile Runnable beforeCall = () -> {};
     private final SettableClock clock;
@@ -94,6 +95,9 @@ final class MemoryPlace implements SecondPlace {
     @Override
     public List<Listed> list(Set<String> wanted, Brake brake) throws IOException {
         enter(brake);
+        if (!allowsListing) {
+            throw new IOException("access denied");
+        }
         return List.copyOf(copies.values());
     }
 

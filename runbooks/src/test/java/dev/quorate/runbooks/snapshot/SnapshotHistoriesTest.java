@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Plays seeded histories: ten, and in the suite as many as fit into a minute. `-Dquorate.seed` names the first.
+/// Plays seeded histories: six, and in the suite as many as fit into a minute. `-Dquorate.seed` names the first.
 @Tag("slow")
 @Tag("simulations")
 final class SnapshotHistoriesTest {
@@ -22,7 +24,7 @@ final class SnapshotHistoriesTest {
         var played = 0;
         var snapshots = 0;
         var losses = 0;
-        for (; failures.size() < 5 && (played < 10 || System.nanoTime() - began < time.toNanos()); played++) {
+        for (; failures.size() < 5 && (played < 6 || System.nanoTime() - began < time.toNanos()); played++) {
             var history = new SnapshotHistory(first + played);
             try {
                 history.play();
@@ -40,5 +42,16 @@ final class SnapshotHistoriesTest {
 
         System.out.println(played + " histories with " + snapshots + " snapshots and " + losses + " losses");
         assertThat(failures).isEmpty();
+    }
+
+    /// In 7 the clock goes back after a new bot has taken over. In 39 a new bot sees only the end of a loss.
+    @ParameterizedTest
+    @ValueSource(longs = {7, 39})
+    void a_new_bot_with_a_second_fault_loses_nothing(long seed) {
+        var history = new SnapshotHistory(seed);
+
+        history.play();
+
+        assertThat(history.story).anyMatch(event -> event.endsWith("NEW_BOT"));
     }
 }

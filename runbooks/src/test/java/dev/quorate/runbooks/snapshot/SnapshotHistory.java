@@ -108,7 +108,16 @@ final class SnapshotHistory {
             assertThat(advised).isEqualTo(good);
         } else {
             // Nobody can tell the first steps of a slow loss from ordinary use.
-            assertThat(100 * advised.keys()).as(advised.toString()).isGreaterThanOrEqualTo(97 * good.keys());
+            var card = PlanText.card(latest);
+            var fullest = cluster.taken.stream()
+                    .filter(one -> card.contains(one.name()))
+                    .max(Comparator.comparingLong(CountingCluster.Truth::keys))
+                    .orElseThrow();
+            assertThat(100 * fullest.keys()).as(card).isGreaterThanOrEqualTo(97 * good.keys());
+            assertThat(SnapshottingBot.restoredBy(bot.restorePlan(fullest.name())))
+                    .isEqualTo(fullest.name());
+            // If snapshots were missed, the rest looks sudden, and the last one is advised while it has most keys.
+            assertThat(100 * advised.keys()).as(advised.toString()).isGreaterThanOrEqualTo(75 * good.keys());
             assertThat(advised.elapsed()).isGreaterThan(good.elapsed().minusDays(8));
         }
         rescuers.add(advised.name());

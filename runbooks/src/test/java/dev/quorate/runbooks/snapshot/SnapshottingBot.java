@@ -18,7 +18,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.question.Questions;
@@ -126,6 +126,10 @@ final class SnapshottingBot {
         var scene = SceneFactory.OLD.of(3);
         IntStream.rangeClosed(1, 3)
                 .forEach(host -> scene.silent(host).host(host, Flavor::idle).host(host, SceneHost::wiped));
+        return look(scene);
+    }
+
+    ClusterState look(Scene scene) {
         var seen = scene.state();
         return new ClusterState(Scene.NAME, clock.now(), seen.endpoints(), seen.hosts(), cluster.folder.snapshots())
                 .with(lineage)
@@ -133,20 +137,23 @@ final class SnapshottingBot {
     }
 
     Plan restorePlan(String word) {
-        var planned = keeper.obtain(Scene.NAME, word, _ -> {})
-                .on(new RestoreCluster()
-                        .plan(
-                                new Ask(
-                                        "restore-cluster",
-                                        Scene.NAME,
-                                        Map.of("SNAPSHOT", new Ask.ForName(word)),
-                                        Optional.of("a test"),
-                                        "alice"),
-                                allLost()));
+        var planned = keeper.obtain(Scene.NAME, word, _ -> {}).on(plan(word, allLost()));
         assertThat(planned).isInstanceOf(Plan.class);
         var plan = (Plan) planned;
         assertThat(cluster.folder.files).containsKey(restoredBy(plan));
         return plan;
+    }
+
+    private static Planned plan(String word, ClusterState seen) {
+        return new RestoreCluster()
+                .plan(
+                        new Ask(
+                                "restore-cluster",
+                                Scene.NAME,
+                                Map.of("SNAPSHOT", new Ask.ForName(word)),
+                                Optional.of("a test"),
+                                "alice"),
+                        seen);
     }
 
     static String restoredBy(Plan plan) {
@@ -167,6 +174,10 @@ final class SnapshottingBot {
     }
 
     String answer(String question) {
+        return answer(question, allLost());
+    }
+
+    static String answer(String question, ClusterState seen) {
         return Questions.all().stream()
                 .filter(one -> one.phrase()
                         .parts()
@@ -174,7 +185,11 @@ final class SnapshottingBot {
                         .equals(Phrase.of(question).parts().getFirst()))
                 .findFirst()
                 .orElseThrow()
-                .answer(Optional.empty(), allLost(), Planner.NONE)
+                .answer(
+                        Optional.empty(),
+                        seen,
+                        (command, look) ->
+                                ADVISED.matcher(command).results().findFirst().map(found -> plan(found.group(1), look)))
                 .text();
     }
 }
