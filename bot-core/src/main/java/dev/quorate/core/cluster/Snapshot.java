@@ -48,6 +48,7 @@ public record Snapshot(
 
     /// @deprecated Use [SnapshotCatalog#lastRestored()], which does not go by dates alone.
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static Optional<Snapshot> lastRestored(List<Snapshot> snapshots) {
         return snapshots.stream().filter(one -> one.is(Proof.Kind.RESTORED)).max(Comparator.comparing(Snapshot::at));
     }
