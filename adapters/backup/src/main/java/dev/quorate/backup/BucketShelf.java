@@ -99,6 +99,7 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
         private final S3Calls s3;
         private final String key;
         private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+        private byte[] range = new byte[0];
         private long fetched;
         private boolean isLast;
 
@@ -119,10 +120,10 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
 
         private ByteArrayInputStream part() throws IOException {
             if (part.available() == 0 && !isLast) {
-                var bytes = s3.range(key, fetched, RANGE_BYTES);
-                fetched += bytes.length;
-                isLast = bytes.length != RANGE_BYTES;
-                part = new ByteArrayInputStream(bytes);
+                range = s3.range(key, fetched, RANGE_BYTES, range);
+                fetched += range.length;
+                isLast = range.length != RANGE_BYTES;
+                part = new ByteArrayInputStream(range);
             }
             return part;
         }
@@ -171,8 +172,8 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
 
         private void release() {
             if (part.length == PART_BYTES) {
+                buffers.giveBack(part);
                 part = new byte[SMALL_BYTES];
-                buffers.giveBack();
             }
         }
 

@@ -93,8 +93,13 @@ final class HttpCalls implements AutoCloseable {
         return value.chars().allMatch(letter -> letter >= ' ' && letter <= '~');
     }
 
-    /// Makes the request anew for each try, so that its key and signature are fresh.
     AwsAnswer send(S3Bucket.Reader<Request> maker) throws IOException {
+        return send(maker, new byte[0]);
+    }
+
+    /// Makes the request anew for each try, so that its key and signature are fresh. An answer of the size of `spare`
+    /// is written into it, because Java grows its heap for large arrays before it collects them.
+    AwsAnswer send(S3Bucket.Reader<Request> maker, byte[] spare) throws IOException {
         try {
             var unanswered = 0;
             for (var tries = 1; ; tries++) {
@@ -102,7 +107,7 @@ final class HttpCalls implements AutoCloseable {
                 var request = maker.read();
                 var askedSeconds = 0L;
                 try {
-                    var answer = once(request);
+                    var answer = once(request, spare);
                     if (!answer.isTransient() || tries >= TRIES_WHEN_BUSY) {
                         return answer;
                     }
@@ -137,7 +142,7 @@ final class HttpCalls implements AutoCloseable {
         }
     }
 
-    private AwsAnswer once(Request request) throws IOException, ExecutionException, InterruptedException {
+    private AwsAnswer once(Request request, byte[] spare) throws IOException, ExecutionException, InterruptedException {
         var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.request(request.url()))
                 .method(request.method(), publisher(request.body()));
         for (var header : request.headers().entrySet()) {
@@ -153,7 +158,8 @@ final class HttpCalls implements AutoCloseable {
         var response = awaited(
                 request,
                 http.sendAsync(
-                        built.build(), HttpResponse.BodyHandlers.limiting(this::subscriber, BucketShelf.PART_BYTES)));
+                        built.build(),
+                        HttpResponse.BodyHandlers.limiting(head -> subscriber(head, spare), BucketShelf.PART_BYTES)));
         return new AwsAnswer(request, response.statusCode(), response.headers(), response.body());
     }
 
@@ -164,9 +170,10 @@ final class HttpCalls implements AutoCloseable {
                         HttpRequest.BodyPublishers.ofInputStream(() -> new Outgoing(body)), body.length);
     }
 
-    private HttpResponse.BodySubscriber<byte[]> subscriber(HttpResponse.ResponseInfo head) {
+    private HttpResponse.BodySubscriber<byte[]> subscriber(HttpResponse.ResponseInfo head, byte[] spare) {
         lastByte = clock.elapsed();
         var body = new Incoming(
+                spare,
                 Math.clamp(head.headers().firstValueAsLong("Content-Length").orElse(0), 0, BucketShelf.PART_BYTES));
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
@@ -220,8 +227,9 @@ final class HttpCalls implements AutoCloseable {
 
     /// Saves a copy of megabytes when the length was announced.
     private static final class Incoming extends ByteArrayOutputStream {
-        Incoming(int expected) {
-            super(expected);
+        Incoming(byte[] spare, int expected) {
+            super(0);
+            buf = spare.length == expected ? spare : new byte[expected];
         }
 
         synchronized byte[] bytes() {

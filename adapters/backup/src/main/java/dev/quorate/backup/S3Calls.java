@@ -44,7 +44,7 @@ final class S3Calls implements AutoCloseable {
     AwsAnswer send(HttpMethod method, String key, Map<String, String> query, byte[] body) throws IOException {
         // A bucket with Object Lock takes no data without this header.
         var headers = method == HttpMethod.PUT ? Map.of("Content-MD5", md5(body)) : Map.<String, String>of();
-        var answer = answer(() -> signed(method, key, query, headers, body));
+        var answer = answer(() -> signed(method, key, query, headers, body), new byte[0]);
         if (!answer.isOk() && !(method == HttpMethod.DELETE && answer.isNotFound())) {
             throw refusal(answer);
         }
@@ -59,10 +59,10 @@ final class S3Calls implements AutoCloseable {
                 .orElseThrow(() -> new IOException(bucket.server() + " does not answer as S3 does. Check `url`"));
     }
 
-    /// Returns fewer bytes at the end of the object.
-    byte[] range(String key, long from, int length) throws IOException {
+    /// Returns fewer bytes at the end of the object. May overwrite and return `spare`.
+    byte[] range(String key, long from, int length, byte[] spare) throws IOException {
         var range = Map.of("Range", "bytes=" + from + "-" + (from + length - 1));
-        var answer = answer(() -> signed(HttpMethod.GET, key, Map.of(), range, new byte[0]));
+        var answer = answer(() -> signed(HttpMethod.GET, key, Map.of(), range, new byte[0]), spare);
         if (answer.status() == BEYOND_THE_END) {
             return new byte[0];
         }
@@ -73,13 +73,13 @@ final class S3Calls implements AutoCloseable {
     }
 
     /// Repeating is safe: at worst it leaves an empty upload, which the next one removes.
-    private AwsAnswer answer(S3Bucket.Reader<HttpCalls.Request> request) throws IOException {
-        var answer = http.send(request);
+    private AwsAnswer answer(S3Bucket.Reader<HttpCalls.Request> request, byte[] spare) throws IOException {
+        var answer = http.send(request, spare);
         if (!STALE_KEY.contains(answer.code())) {
             return answer;
         }
         bucket.credentials().forget();
-        return http.send(request);
+        return http.send(request, spare);
     }
 
     private HttpCalls.Request signed(

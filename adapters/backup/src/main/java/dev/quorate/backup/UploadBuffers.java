@@ -2,6 +2,9 @@ package dev.quorate.backup;
 
 import dev.quorate.core.port.Brake;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -11,12 +14,14 @@ public final class UploadBuffers {
 
     private final Semaphore free = new Semaphore(MOST, true);
 
+    private final Queue<byte[]> handedOn = new ArrayBlockingQueue<>(MOST);
+
     byte[] take(Brake brake) throws IOException {
         try {
             while (!free.tryAcquire(500, TimeUnit.MILLISECONDS)) {
                 brake.check();
             }
-            return new byte[BucketShelf.PART_BYTES];
+            return Objects.requireNonNullElseGet(handedOn.poll(), () -> new byte[BucketShelf.PART_BYTES]);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new Brake.GaveWay("I am shutting down");
@@ -27,7 +32,11 @@ public final class UploadBuffers {
         return free.hasQueuedThreads();
     }
 
-    void giveBack() {
+    /// Keeps the buffer only for an upload that waits, so that an idle bot holds none.
+    void giveBack(byte[] buffer) {
+        if (areWanted()) {
+            var _ = handedOn.offer(buffer);
+        }
         free.release();
     }
 }

@@ -5,8 +5,10 @@ import dev.quorate.core.cluster.Usage;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// Adds up what fills a database, in memory that does not grow with it.
 ///
@@ -16,6 +18,9 @@ import java.util.OptionalLong;
 public final class KeyUsage {
     /// 8 MiB, for 786,000 keys.
     private static final int MOST_SLOTS = 1 << 20;
+
+    /// The slots are spread over small sets, because Java grows its heap for large arrays before it collects them.
+    private static final int SLOTS_IN_A_SET = 1 << 14;
 
     private static final int MOST_SHARES = 256;
 
@@ -31,7 +36,7 @@ public final class KeyUsage {
     private final int shares;
     private final int share;
     private final Sums sums;
-    private final HashSet64 seen;
+    private final List<HashSet64> sets;
 
     private record Sums(Prefixes prefixes, PermanentKeys permanent) {}
 
@@ -42,7 +47,9 @@ public final class KeyUsage {
         this.shares = shares;
         this.share = share;
         this.sums = sums;
-        this.seen = new HashSet64(mostSlots);
+        sets = Stream.generate(() -> new HashSet64(Math.min(mostSlots, SLOTS_IN_A_SET)))
+                .limit(Math.ceilDiv(mostSlots, SLOTS_IN_A_SET))
+                .toList();
     }
 
     /// Throws if the bytes cannot be read.
@@ -120,6 +127,7 @@ public final class KeyUsage {
         var created = ProtoFields.of(entry.value(after, 1 + Long.BYTES + 2)).number(2);
         // Before a key's creation comes at most its deletion, which is never live and is remembered itself.
         var isOldest = created == revision || revision <= compacted;
+        var seen = sets.get(((int) hash >>> 16) % sets.size());
         var isNewest = isOldest ? !seen.has(hash) : seen.add(hash);
         var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
         var key = start.slice(start.position(), (int) Math.min(length, start.remaining()));
