@@ -44,7 +44,7 @@ final class PlaceCalls {
     <T> T call(Duration within, Brake brake, Call<T> call) throws IOException {
         brake.check();
         if (running.stream().anyMatch(earlier -> earlier.isLeftBehind)) {
-            throw new IOException("it still hangs. Check its server and its mount");
+            throw new IOException("it hangs. Check its server and its mount");
         }
         var watchdog = new Watchdog(within, brake);
         running.add(watchdog);

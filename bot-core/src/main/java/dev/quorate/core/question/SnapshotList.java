@@ -79,7 +79,8 @@ record SnapshotList() implements Question {
         }
         // `save snapshot` would say that a deletion was meant.
         var rescue = catalog.best()
-                .filter(_ -> catalog.betterThan(all.getFirst()).isPresent())
+                .filter(_ -> !catalog.wasReplaced(all.getFirst())
+                        && catalog.betterThan(all.getFirst()).isPresent())
                 .map(best -> "preview " + BotCommand.restore(best).typed());
         if (rescue.isPresent()) {
             rows.addAll(List.of(

@@ -97,6 +97,18 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         return doubts;
     }
 
+    /// Whether this copy lacks the snapshot's keys: it is from after their deletion, and they have not come back.
+    boolean isFromAfterItsLoss(Copy copy) {
+        var catalog = seen.catalog();
+        return snapshot.provenance()
+                .keysLost()
+                .filter(lost -> lost.revision() <= copy.extent().revision()
+                        && copy.cluster().equals(snapshot.provenance().cluster()))
+                .flatMap(_ -> catalog.sound().findFirst())
+                .flatMap(catalog::betterThan)
+                .isPresent();
+    }
+
     private String figures(Snapshot one) {
         return "(" + one.ageInWords(seen.at()) + keys(one) + ")";
     }
@@ -115,7 +127,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         var before =
                 seen.health() instanceof ClusterHealth.Clear health ? new Copies(seen, health).lost() : seen.before();
         return new ClusterState(seen.name(), seen.at(), seen.endpoints(), seen.hosts(), snapshots)
-                .with(before)
+                .with(before.filter(then -> !isFromAfterItsLoss(Copy.of(then, seen.lineage()))))
                 .with(seen.lineage())
                 .beside(seen.aside());
     }

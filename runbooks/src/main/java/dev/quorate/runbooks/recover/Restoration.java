@@ -122,12 +122,13 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         if (anew.source().admitsBot()) {
             alarms(anew.places()).forEach(remarks::add);
         }
+        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
         cluster.survivors().stream()
                 .filter(one -> !one.isEmpty() && !isHeldByQuorum(one))
                 .map(this::givenUp)
                 .forEach(remarks::add);
         remarks.addAll(anew.bootWarnings());
-        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
+
         remarks.addAll(new LostHosts(ask, cluster, refusals).remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
@@ -143,6 +144,11 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     }
 
     private String givenUp(Survivor one) {
+        if (one.copy()
+                .filter(new Doubts(snapshot, cluster.seen())::isFromAfterItsLoss)
+                .isPresent()) {
+            return one.holds() + ", from after the keys were deleted. That data is moved aside, with all writes since.";
+        }
         var isLess = one.copy()
                 .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
                 .isPresent();

@@ -9,12 +9,16 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.testing.Await;
+import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.PlanText;
+import dev.quorate.runbooks.stage.SceneFactory;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -222,5 +226,27 @@ final class KeeperFaultsTest {
         assertThat(SnapshottingBot.answer(
                         "snapshots", Scene.of(3).snapshot(misdated, last).state()))
                 .containsSubsequence("is 1 min old", "`last.db`", "`old.db`: dated in the future");
+    }
+
+    @Test
+    void the_card_does_not_offer_the_emptied_members_as_the_smaller_loss() {
+        bot.periods(1);
+        cluster.keys = 30;
+        bot.periods(2);
+        var good = cluster.taken.getFirst().name();
+        var stopped = SceneFactory.OLD.of(3);
+        IntStream.rangeClosed(1, 3)
+                .forEach(host -> stopped.silent(host)
+                        .host(host, Flavor::idle)
+                        .host(host, data -> data.holds(2_000_000, 2_000_009, Shared.UNKNOWN)));
+
+        assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
+                .contains("from after the keys were deleted")
+                .doesNotContain("may lose less");
+
+        cluster.keys = 1000;
+        bot.periods(1);
+        assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
+                .contains("`recover cluster from 10.0.1.1` may lose less");
     }
 }

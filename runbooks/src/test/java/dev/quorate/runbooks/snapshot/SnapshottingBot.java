@@ -144,7 +144,7 @@ final class SnapshottingBot {
         return plan;
     }
 
-    private static Planned plan(String word, ClusterState seen) {
+    static Planned plan(String word, ClusterState seen) {
         return new RestoreCluster()
                 .plan(
                         new Ask(
