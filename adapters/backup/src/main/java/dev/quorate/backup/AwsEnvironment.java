@@ -117,7 +117,7 @@ public final class AwsEnvironment {
     private static AccessKey profile(Path file, String profile) throws IOException {
         var values = new HashMap<String, String>();
         var isInside = false;
-        for (var line : Files.readAllLines(file)) {
+        for (var line : Files.readString(file).replace("\uFEFF", "").lines().toList()) {
             var pair = line.split("=", 2);
             if (line.strip().startsWith("[")) {
                 isInside = line.strip().startsWith("[" + profile + "]");

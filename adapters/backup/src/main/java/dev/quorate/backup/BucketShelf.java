@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
-public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers) implements Shelf {
+public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
     static final int PART_BYTES = 8 << 20;
 
     private static final int RANGE_BYTES = 4 << 20;
 
-    /// A file up to this size needs none of the shared buffers.
+    /// A file up to this size needs no buffer for a whole part.
     private static final int SMALL_BYTES = 64 << 10;
 
     /// Enough for 50,000 snapshots.
@@ -36,10 +36,10 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
 
     @Override
     public Visit visit(Brake brake) throws IOException {
-        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/", buffers, brake);
+        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/");
     }
 
-    private record Keys(S3Calls s3, String prefix, UploadBuffers buffers, Brake brake) implements Visit {
+    private record Keys(S3Calls s3, String prefix) implements Visit {
 
         @Override
         public List<Entry> entries() throws IOException {
@@ -81,7 +81,7 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
 
         @Override
         public Upload write(String name) {
-            return new Multipart(s3, prefix + name, buffers, brake);
+            return new Multipart(s3, prefix + name);
         }
 
         @Override
@@ -135,17 +135,13 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
 
         private final S3Calls s3;
         private final String key;
-        private final UploadBuffers buffers;
-        private final Brake brake;
         private final StringBuilder sent = new StringBuilder();
         private byte[] part = new byte[SMALL_BYTES];
         private int count;
         private int filled;
         private Optional<String> upload = Optional.empty();
 
-        Multipart(S3Calls s3, String key, UploadBuffers buffers, Brake brake) {
-            this.buffers = buffers;
-            this.brake = brake;
+        Multipart(S3Calls s3, String key) {
             this.s3 = s3;
             this.key = key;
         }
@@ -155,25 +151,13 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
             for (var done = 0; done < length; ) {
                 if (filled == PART_BYTES) {
                     send(part);
-                    if (buffers.areWanted()) {
-                        release();
-                    }
                 } else if (filled == part.length) {
-                    var whole = buffers.take(brake);
-                    System.arraycopy(part, 0, whole, 0, filled);
-                    part = whole;
+                    part = Arrays.copyOf(part, PART_BYTES);
                 }
                 var taken = Math.min(length - done, part.length - filled);
                 System.arraycopy(bytes, offset + done, part, filled, taken);
                 filled += taken;
                 done += taken;
-            }
-        }
-
-        private void release() {
-            if (part.length == PART_BYTES) {
-                buffers.giveBack(part);
-                part = new byte[SMALL_BYTES];
             }
         }
 
@@ -239,7 +223,7 @@ public record BucketShelf(S3Bucket bucket, String cluster, UploadBuffers buffers
         /// After giving way this fails too, and the next upload does it.
         @Override
         public void close() {
-            release();
+
             try {
                 if (upload.isPresent()) {
                     s3.send(HttpMethod.DELETE, key, Map.of("uploadId", upload.get()), new byte[0]);

@@ -79,8 +79,7 @@ final class AwsBucketTest {
     private Shelf shelf(String kind) {
         return new BucketShelf(
                 new S3Bucket(aws.url(), "backups", "", "eu-west-1", credentials(kind), Network::ofJava, aws.clock),
-                "prod",
-                new UploadBuffers());
+                "prod");
     }
 
     private static void list(Shelf shelf) throws IOException {
@@ -141,7 +140,7 @@ final class AwsBucketTest {
         var shelf = shelf("file");
         for (var round = 0; round < 2; round++) {
             Files.writeString(home.resolve("token"), aws.issue("""
-                [bot]
+                \uFEFF[bot]
                 aws_access_key_id = %s
                 aws_secret_access_key=hush
                 aws_session_token = %s
@@ -239,24 +238,6 @@ final class AwsBucketTest {
             assertThatThrownBy(() -> visit.read("one")).isInstanceOf(NoSuchFileException.class);
             assertThatThrownBy(() -> visit.read("one")).isExactlyInstanceOf(IOException.class);
             assertThatThrownBy(() -> keyless.read("one")).isExactlyInstanceOf(IOException.class);
-        }
-    }
-
-    @Test
-    void uploads_share_a_few_buffers() throws IOException {
-        var bytes = new byte[1 << 20];
-        try (var visit = shelf("session").visit(() -> {
-                    throw new Brake.GaveWay("waiting");
-                });
-                var last = visit.write("last")) {
-            var others = new ArrayList<Shelf.Upload>();
-            while (others.size() < UploadBuffers.MOST) {
-                others.add(visit.write("other"));
-                others.getLast().add(bytes, 0, bytes.length);
-            }
-            assertThatThrownBy(() -> last.add(bytes, 0, bytes.length)).hasMessage("waiting");
-            others.getFirst().close();
-            last.add(bytes, 0, bytes.length);
         }
     }
 }

@@ -74,13 +74,12 @@ final class BucketShelfTest extends PlaceContract {
 
     @Override
     Shelf shelf() {
-        return new BucketShelf(bucket("backups", "secret-of-the-test"), cluster(), new UploadBuffers());
+        return new BucketShelf(bucket("backups", "secret-of-the-test"), cluster());
     }
 
     @Test
     void a_wrong_key_is_named_by_its_code() throws Exception {
-        var wrong = new EncryptedPlace(
-                new BucketShelf(bucket("backups", "another"), "prod", new UploadBuffers()), place().keys());
+        var wrong = new EncryptedPlace(new BucketShelf(bucket("backups", "another"), "prod"), place().keys());
 
         assertThatThrownBy(wrong::tryOut)
                 .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret from the test");

@@ -12,7 +12,6 @@ import dev.quorate.backup.ProgramDrill;
 import dev.quorate.backup.S3Bucket;
 import dev.quorate.backup.S3Credentials;
 import dev.quorate.backup.Shelf;
-import dev.quorate.backup.UploadBuffers;
 import dev.quorate.core.backup.Backups;
 import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.network.Network;
@@ -28,12 +27,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
-public record BackupWiring(Path store, ClusterSettings cluster, Clock clock, UploadBuffers buffers) {
-
-    /// For work that uploads no snapshot.
-    public BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
-        this(store, cluster, clock, new UploadBuffers());
-    }
+public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
 
     public static Path folderOf(Path store, ClusterSettings cluster) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
@@ -94,8 +88,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock, Upl
                                         System.getenv(),
                                         s3.caFile().or(() -> new AwsEnvironment(System.getenv()).caBundle())),
                                 clock),
-                        name,
-                        buffers);
+                        name);
         };
     }
 

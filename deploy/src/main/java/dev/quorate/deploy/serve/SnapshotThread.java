@@ -1,7 +1,6 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.backup.ProgramDrill;
-import dev.quorate.backup.UploadBuffers;
 import dev.quorate.core.backup.Backups;
 import dev.quorate.core.backup.Keeper;
 import dev.quorate.core.engine.Engine;
@@ -37,9 +36,8 @@ final class SnapshotThread implements AutoCloseable {
     SnapshotThread(
             Configuration configuration, List<Watched> clusters, Engine engine, BooleanSupplier leads, Clock clock) {
         this.clock = clock;
-        var buffers = new UploadBuffers();
         wirings = configuration.clusters().stream()
-                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock, buffers))
+                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))
                 .toList();
         var backups = new ArrayList<Backups>();
         try {
