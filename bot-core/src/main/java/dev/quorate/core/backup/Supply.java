@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Supply {
     private static final Logger LOG = LoggerFactory.getLogger(Supply.class);
     private static final int MOST_NAMED = 5;
-    /// How long a restore that could go on from the bot's own disk waits for a listing.
+    /// How long a restore waits for a listing or a count that it can do without.
     private static final Duration GLANCE = Duration.ofSeconds(10);
     private static final SnapshotSupply.Result READY = new SnapshotSupply.Ready(List.of());
 
@@ -51,7 +51,7 @@ final class Supply {
     /// A plan may just have saved the emptied cluster.
     private void countNewest() {
         try {
-            known.countKeys(2, brake);
+            known.countKeys(2, briefly());
         } catch (IOException e) {
             LOG.warn("the keys of a snapshot were not counted: {}", Causes.clause(e));
         }
@@ -151,9 +151,24 @@ final class Supply {
             fetching.remove(name);
         }
         LOG.info("fetched {} from {}", name, place.name());
-        for (var file : backups.named(name).stream().toList()) {
-            known.countKeys(file, brake);
+        try {
+            for (var file : backups.named(name).stream().toList()) {
+                known.countKeys(file, briefly());
+            }
+        } catch (IOException e) {
+            LOG.info("the number of keys in {} is that of its note: {}", name, Causes.clause(e));
         }
+    }
+
+    /// Millions of keys take minutes to count, and a restore does not wait for that.
+    private Brake briefly() {
+        var end = known.clock().elapsed().plus(GLANCE);
+        return () -> {
+            brake.check();
+            if (known.clock().elapsed().compareTo(end) > 0) {
+                throw new IOException("counting takes too long");
+            }
+        };
     }
 
     private SnapshotSupply.Result refusal(String why, String instead) {

@@ -70,7 +70,7 @@ final class WrongConfigurationTest {
             people:
               Alice: {unix: a b}
             policy:
-              changing: {approvals: one, expires: 15 min, reason: yes}
+              changing: {approvals: one, expires: soon, reason: yes}
             chats:
               console: {socket: ~bob/chat.sock, allow-as: maybe}
               slack: {mode: socket, bot-token-file: no, app-token-file: no}
