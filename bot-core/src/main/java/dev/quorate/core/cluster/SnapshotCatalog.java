@@ -249,7 +249,12 @@ public final class SnapshotCatalog {
                 .flatMap(had -> one.keyCount()
                         .filter(has -> had.isMostlyGoneAt(has) && (isRecent || (ofAnyAge && had.isLostAt(has)))))
                 .isPresent();
+        var isAmidTheLoss = lost.filter(end -> good.revision() < one.revision() && one.revision() < end.revision())
+                        .flatMap(_ -> one.keyCount())
+                        .isPresent()
+                && !KeyDecline.hasPercent(one, 90, good);
         return lacksKeys
+                || (isRecent && isAmidTheLoss)
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 

@@ -219,4 +219,11 @@ final class RetentionTest {
         assertThat(held()).hasSize(5);
         assertThat(folder).hasSize(8).extracting(Snapshot::path).contains("/397");
     }
+
+    @Test
+    void one_from_the_middle_of_a_loss_is_not_the_best_though_all_later_ones_are_empty() {
+        counts(LongStream.of(1000, 700, 0, 0, 0));
+
+        assertThat(keysOfBest()).isEqualTo(1000);
+    }
 }
