@@ -174,6 +174,18 @@ final class KnownSnapshots {
         }
     }
 
+    /// For a snapshot that was just taken. Its number follows the files, and the last of those may have been lost.
+    Provenance afterAllCopies(Provenance noted) {
+        var last = listed.stream()
+                .mapToLong(copy -> copy.snapshot().number())
+                .max()
+                .orElse(0);
+        return noted.sequence()
+                .filter(own -> own.number() <= last)
+                .map(own -> noted.numbered(new Provenance.Sequence(own.series(), last + 1)))
+                .orElse(noted);
+    }
+
     private boolean isAfter(Snapshot file, Snapshot copy) {
         return !filesAtStart.contains(file.fileName())
                 || file.at().isAfter(copy.at())

@@ -63,7 +63,7 @@ final class Taking {
             holdIfForked(last.get(), chosen.member());
         }
         var saved = save(endpoint, backups.keepingRoom(bytes, brake));
-        known.update(saved, noted -> noted.scheduled(hash).compared(chosen.agreement()));
+        known.update(saved, noted -> known.afterAllCopies(noted).scheduled(hash).compared(chosen.agreement()));
         failures = 0;
         told.compared(chosen);
         return saved;

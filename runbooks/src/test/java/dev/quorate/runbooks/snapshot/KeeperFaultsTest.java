@@ -249,4 +249,18 @@ final class KeeperFaultsTest {
         assertThat(PlanText.card((Plan) SnapshottingBot.plan(good, bot.look(stopped))))
                 .contains("`recover cluster from 10.0.1.1` may lose less");
     }
+
+    @Test
+    void the_order_survives_a_clock_that_was_ahead_and_the_loss_of_the_newest_files() {
+        bot.clock.set(Duration.ofDays(400));
+        bot.periods(2);
+        bot.clock.set(Duration.ofDays(-400));
+        cluster.folder.files.remove(cluster.taken.getLast().name());
+
+        bot.periods(1);
+
+        assertThat(SnapshottingBot.restoredBy(bot.restorePlan("latest")))
+                .isEqualTo(cluster.taken.getLast().name());
+        assertThat(bot.room).isEmpty();
+    }
 }
