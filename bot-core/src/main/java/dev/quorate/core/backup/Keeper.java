@@ -34,8 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the snapshots of all clusters. One thread takes and tests them, one cluster at a time; each cluster's copies
-/// are
-/// made on another. All of that gives way to any run, and to a restore that needs a snapshot.
+/// are made on another. All of that gives way to any run, and to a restore that needs a snapshot.
 public final class Keeper implements SnapshotSupply {
     private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
     /// Each transfer needs memory. A place that hangs gives up its turn at its deadline.

@@ -138,8 +138,7 @@ final class KnownSnapshots {
     }
 
     /// A bot that takes over does not wait for the second place, so it numbers its first snapshots by its clock. If
-    /// either
-    /// bot's clock was wrong, this moves them behind the other's.
+    /// either bot's clock was wrong, this moves them behind the other's.
     synchronized void renumber() throws IOException {
         var files = backups.folder().snapshots();
         var series = Provenance.Sequence.seriesOf(files);

@@ -46,8 +46,7 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
     }
 
     /// Returns the members with which most others agree, the leader last. Writes wait while the leader hashes, so that
-    /// of
-    /// a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
+    /// of a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
     List<Candidate> candidates(ClusterState seen, boolean differedLastTime) throws IOException {
         var spared = seen.answered().stream()
                 .filter(view -> leads(view) && view.status().dbInUseBytes() > EtcdReader.LARGE_BYTES)

@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tells a cluster's rooms once that something is wrong with its snapshots, and once that it is well again. What is
-/// also
-/// a finding is left to the watch, if the cluster has one.
+/// also a finding is left to the watch, if the cluster has one.
 final class Told {
     private static final Logger LOG = LoggerFactory.getLogger(Told.class);
     private static final String DIFFER = "DIFFER";

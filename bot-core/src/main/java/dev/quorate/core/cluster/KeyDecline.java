@@ -73,8 +73,7 @@ final class KeyDecline {
     }
 
     /// Returns the fullest snapshots, if the fall from `top` to this revision only continues an earlier one. Revisions
-    /// tell
-    /// that too, in case the clock has jumped.
+    /// tell that too, in case the clock has jumped.
     List<Snapshot> beforeAPause(Snapshot top, long end) {
         var began = levels.get(1);
         var isClose = isWithin(began, STALE, top)

@@ -86,8 +86,7 @@ record PastRun(
     }
 
     /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
-    /// removes
-    /// a learner cleans up after an unfinished one, and leaves open what becomes of the host.
+    /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
     private static List<Address> hosts(Progress run) {
         var plan = run.request().plan();
         var removed = plan.actions(Action.RemoveMember.class)

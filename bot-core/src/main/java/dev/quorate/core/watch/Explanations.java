@@ -128,8 +128,7 @@ final class Explanations {
     }
 
     /// Clients may have written the revision up again since the glance. And a diagnosis puts all that it finds on the
-    /// hosts
-    /// of an open plan down to that plan.
+    /// hosts of an open plan down to that plan.
     private static List<Finding> findHiddenLosses(Sight sight, ClusterState seen) {
         var onOwnHosts = (sight.planned().down().isEmpty() || sight.planned().lostWrites())
                 ? List.<Finding>of()

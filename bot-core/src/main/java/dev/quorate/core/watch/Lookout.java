@@ -140,8 +140,7 @@ final class Lookout implements Incidents.Explainer {
     }
 
     /// While a call is in sight, further looks tell one fault that lasts from two short ones. None may delay the one
-    /// that is
-    /// `due`.
+    /// that is `due`.
     private Duration nextRound(Optional<Duration> due, Duration took, boolean isUnwell) {
         var every = common.settings().every();
         var soon = every.dividedBy(5);

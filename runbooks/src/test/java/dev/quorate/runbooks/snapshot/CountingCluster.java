@@ -29,8 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Three members whose data is a revision and a number of keys. It remembers what each snapshot really holds, and so
-/// also
-/// serves as the restore test.
+/// also serves as the restore test.
 final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, RestoreDrill {
     static final List<Url> ENDPOINTS = List.of(Scene.client(1), Scene.client(2), Scene.client(3));
 
