@@ -97,7 +97,11 @@ public record Snapshot(
 
     /// Whether its date is later than this, by more than clocks usually differ.
     public boolean isDatedAfter(Instant time) {
-        return Duration.between(time, at).compareTo(SKEW) > 0;
+        return isInFuture(at, time);
+    }
+
+    public static boolean isInFuture(Instant date, Instant now) {
+        return Duration.between(now, date).compareTo(SKEW) > 0;
     }
 
     /// Returns `5 min old`, or says that the date cannot be right.

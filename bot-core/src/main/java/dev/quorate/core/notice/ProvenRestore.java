@@ -2,7 +2,6 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -31,7 +30,7 @@ public record ProvenRestore(ClusterState seen) {
     /// A fresh drill of old data must not pass for fresh data.
     private String when(Snapshot restored) {
         var drilled = restored.proof().orElseThrow().at();
-        if (restored.provenance().maker() == Provenance.Maker.OTHER_TOOL) {
+        if (restored.isOfAnotherTool()) {
             return Snapshot.since(drilled, seen.at()) + " ago, of another tool's file, whose age I do not know";
         }
         return Snapshot.since(drilled, seen.at()) + " ago"

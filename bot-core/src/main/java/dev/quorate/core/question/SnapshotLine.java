@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -55,7 +54,7 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
     }
 
     private String proof(Proof proof) {
-        var when = Duration.between(seen.at(), proof.at()).toMinutes() > 0
+        var when = Snapshot.isInFuture(proof.at(), seen.at())
                 ? "at an unknown time"
                 : Snapshot.since(proof.at(), seen.at()) + " ago";
         if (!catalog.isOnDisk(snapshot) && proof.kind() != Proof.Kind.DAMAGED) {

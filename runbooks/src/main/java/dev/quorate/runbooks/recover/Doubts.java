@@ -24,7 +24,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .filter(proof -> proof.kind() == Proof.Kind.DAMAGED)
                 .ifPresent(
                         proof -> doubts.add("WARNING: A drill found this snapshot damaged: " + proof.detail() + "."));
-        if (snapshot.provenance().maker() == Provenance.Maker.OTHER_TOOL) {
+        if (snapshot.isOfAnotherTool()) {
             doubts.add("WARNING: Another tool made this snapshot. I cannot tell whether it is of " + seen.name()
                     + ". Its age is that of the file, so the data may be older.");
         }

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.watch.ClusterView;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +18,6 @@ import java.util.stream.Stream;
 /// What the watch has last seen. A figure that is not known has no sample. No label holds text from etcd or a host, so
 /// the configuration bounds the number of series.
 final class ClusterMetrics {
-
-    private static final Duration SKEW = Duration.ofMinutes(1);
 
     private final Families out;
     private final List<Row> rows;
@@ -49,7 +46,7 @@ final class ClusterMetrics {
             return view.seen()
                     .filter(_ -> !times.isEmpty())
                     .map(seen -> times.stream()
-                            .filter(time -> !time.isAfter(seen.at().plus(SKEW)))
+                            .filter(time -> !Snapshot.isInFuture(time, seen.at()))
                             .findFirst()
                             .orElse(Instant.EPOCH));
         }
