@@ -490,7 +490,18 @@ public sealed interface HostView {
                 String owner,
                 List<String> entries,
                 Optional<WalIdentity> wal) {
-            this(path, exists, mode, owner, entries, wal, Optional.empty(), Optional.empty(), Optional.empty(), false);
+            this(path, exists, mode, owner, entries, wal, Optional.empty());
+        }
+
+        public DataDirectory(
+                String path,
+                boolean exists,
+                String mode,
+                String owner,
+                List<String> entries,
+                Optional<WalIdentity> wal,
+                Optional<LogEnd> end) {
+            this(path, exists, mode, owner, entries, wal, end, Optional.empty(), Optional.empty(), false);
         }
 
         public DataDirectory {

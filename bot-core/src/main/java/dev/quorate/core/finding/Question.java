@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Something that people ask about a cluster. Like a runbook it is pure: a look goes in, and a report comes out.
-
 public interface Question {
 
     /// The syntax of its command. It has at most one slot, for a member.
@@ -21,8 +20,12 @@ public interface Question {
     /// The details that the answer needs in addition to those in every look.
     Set<Detail> details();
 
-    /// `planner` is for an answer that advises.
-    Report answer(Optional<Target> member, ClusterState seen, Planner planner);
+    /// Implement this one. `planner` is for an answer that advises. The default serves a question that implements
+    /// only the form without a planner.
+    default Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        return MutualDefaults.once(this, "answer", () -> answer(member, seen))
+                .orElseThrow(() -> new UnsupportedOperationException(getClass().getName() + " must implement answer"));
+    }
 
     /// @deprecated Pass a planner. Without one, the commands in the answer are not checked.
     @Deprecated
@@ -44,6 +47,13 @@ public interface Question {
     /// Returns what the second sample adds. It must be present if the answer said that more follows.
     default Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
-        return Optional.empty();
+        return followUp(member, first, second);
+    }
+
+    /// @deprecated Implement and call the form with a planner.
+    @Deprecated
+    default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
+        return MutualDefaults.once(this, "followUp", () -> followUp(member, first, second, Planner.NONE))
+                .flatMap(report -> report);
     }
 }

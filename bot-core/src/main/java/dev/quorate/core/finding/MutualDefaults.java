@@ -1,0 +1,22 @@
+package dev.quorate.core.finding;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The old and the new form of a [Question]'s method default to each other, so that either can be implemented and
+/// either can be called. This ends the recursion if neither is implemented.
+final class MutualDefaults {
+    private record Call(Question question, String method) {}
+
+    private static final ScopedValue<Call> UNDER_WAY = ScopedValue.newInstance();
+
+    private MutualDefaults() {}
+
+    /// Returns the result of the other form, or nothing if that form has led back here.
+    static <T> Optional<T> once(Question question, String method, Supplier<T> otherForm) {
+        var call = new Call(question, method);
+        return UNDER_WAY.isBound() && UNDER_WAY.get().equals(call)
+                ? Optional.empty()
+                : Optional.of(ScopedValue.where(UNDER_WAY, call).call(otherForm::get));
+    }
+}

@@ -1,0 +1,6 @@
+@NullMarked
+package dev.quorate.core.api;
+
+import org.jspecify.annotations.NullMarked;
+
+/// Holds the Java interfaces against which others have written runbooks, detectors and questions.
