@@ -18,7 +18,6 @@ final class ReleasedCommandsTest {
     private static final String RELEASED = """
         replace-member: member! cluster reason
         add-member: name! address! cluster reason
-        promote-member: member! cluster reason
         promote-proxy: address! cluster reason
         remove-member: member! cluster reason
         move-member: member! address! cluster reason
@@ -37,15 +36,38 @@ final class ReleasedCommandsTest {
         members: cluster
         status: run cluster
         brief: run cluster
-        check-upgrade: version! cluster
         clusters:
         whoami:
         help: command
+        promote-member: member! cluster reason
+        check-upgrade: version! cluster
         more restore-cluster-from: snapshot! cluster reason
         more restart-member: member! cluster reason
         more save-snapshot: cluster reason
         more defragment-cluster: cluster reason
+        diagnose: member cluster
+        page:
+        more diagnose: member cluster
         more page:
+        more check-upgrade: version! cluster
+        more certificates: cluster
+        more size: cluster
+        more logs: member! cluster
+        more snapshots: cluster
+        more space: cluster
+        more version: cluster
+        more history: cluster
+        more approvers:
+        more quiet: time! cluster reason
+        more replace-members: members! with cluster reason
+        more restart-members: cluster reason
+        more defragment-member: member! cluster reason
+        more free-space: cluster reason
+        more start-member: member! cluster reason
+        more mount-disk-on: member! cluster reason
+        more fix-owner-on: member! cluster reason
+        more fix-peer-url-of: member! cluster reason
+        more move-leader-to: member! cluster reason
         """;
 
     @Test
@@ -56,6 +78,7 @@ final class ReleasedCommandsTest {
             var registered = new LinkedHashMap<String, List<String>>();
             Stream.of(FakeDiscord.GUILD, "")
                     .flatMap(guild -> discord.commands(guild).stream())
+                    .filter(root -> root.path("name").asText().equals("quorate"))
                     .forEach(root -> collect("", root, registered));
 
             RELEASED.lines().map(line -> line.split(": ?", -1)).forEach(line -> {
@@ -65,16 +88,19 @@ final class ReleasedCommandsTest {
                                 .filter(option -> options.contains(option) || option.endsWith("!")))
                         .as(line[0])
                         .containsExactlyElementsOf(options);
-            });
-            for (var name : List.of("quorate restore-cluster-from", "quorate more restore-cluster-from")) {
+                var values = options.stream().flatMap(option -> Stream.of(option.replace("!", ""), "x"));
                 assertThat(stage.person(DiscordStage.BOB)
-                                .commands(DiscordStage.OPS, name, "snapshot", "s")
-                                .awaitAnswer())
-                        .isNotNull();
-            }
-            stage.person(DiscordStage.BOB)
-                    .commands(DiscordStage.OPS, "quorate check-upgrade", "version", "3.5")
-                    .awaitAnswer();
+                                .commands(DiscordStage.OPS, "quorate " + line[0], values.toArray())
+                                .awaitAnswer()
+                                .toString())
+                        .as(line[0])
+                        .doesNotContain("I do not know this command");
+            });
+            assertThat(stage.person(DiscordStage.BOB)
+                            .commands(DiscordStage.OPS, "quorate-add-members", "members", "x")
+                            .awaitAnswer()
+                            .toString())
+                    .doesNotContain("I do not know this command");
         }
     }
 

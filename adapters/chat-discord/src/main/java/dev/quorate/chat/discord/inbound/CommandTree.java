@@ -4,6 +4,7 @@ import dev.quorate.core.command.Field;
 import dev.quorate.core.command.Offer;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Phrase;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +18,15 @@ import net.dv8tion.jda.api.interactions.commands.build.OptionData;
 import net.dv8tion.jda.api.interactions.commands.build.SlashCommandData;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandGroupData;
+import net.dv8tion.jda.api.utils.data.DataArray;
+import net.dv8tion.jda.api.utils.data.DataObject;
 
-/// The grammar as `/quorate`: a subcommand for each command, an option for each argument. Discord allows 25 names on
-/// a level, and people rely on the released ones. So the top level is fixed, and a new command goes under `more`.
+/// The grammar as slash commands, with an option for each argument. Discord allows 25 names on a level, and both levels
+/// of `/quorate` are full of released ones. So its lists are fixed, and every other command is a slash command of its
+/// own, such as `/quorate-add-members`. No command's path depends on which others there are.
 ///
-/// Releases have used 26 names on the top level. An app may have a global command beside a guild's command of the same
-/// name, and Discord lists the subcommands of both. So a global `/quorate` holds those that the guild's has no room
-/// for.
+/// An app may have a global command beside a guild's command of the same name, and Discord lists the subcommands of
+/// both. So a global `/quorate` holds the released names that the guild's has no room for.
 final class CommandTree {
     static final String ROOT = "quorate";
 
@@ -57,15 +60,36 @@ final class CommandTree {
     /// Only questions: a guild's limits on who may use its `/quorate` do not apply to the global one.
     private static final List<String> GLOBAL = List.of("page", "check-upgrade", "diagnose");
 
-    private static final int MOST_ON_A_LEVEL = 25;
+    private static final Set<String> UNDER_MORE = Set.of(
+            "restore-cluster-from",
+            "restart-member",
+            "save-snapshot",
+            "defragment-cluster",
+            "diagnose",
+            "page",
+            "check-upgrade",
+            "certificates",
+            "size",
+            "logs",
+            "snapshots",
+            "space",
+            "version",
+            "history",
+            "approvers",
+            "quiet",
+            "replace-members",
+            "restart-members",
+            "defragment-member",
+            "free-space",
+            "start-member",
+            "mount-disk-on",
+            "fix-owner-on",
+            "fix-peer-url-of",
+            "move-leader-to");
 
-    /// It would push a released name out of `more`. People type it, or press its button.
-    private static final String WITHOUT_ROOM = "add-members";
-
-    /// Released both on top and under `more`.
-    private static final String TWICE = "restore-cluster-from";
-
-    private static final int LONGEST_NAME = 32;
+    private static final String PREFIX = ROOT + "-";
+    private static final int MOST_COMMANDS = 100;
+    private static final int MOST_CHARACTERS = 8_000;
     private static final int LONGEST_TEXT = 100;
     private static final int LONGEST_VALUE = 500;
 
@@ -73,15 +97,16 @@ final class CommandTree {
 
     CommandTree(List<Offer> offers) {
         for (var offer : offers) {
-            if (byName.put(name(offer.head()), offer) != null) {
+            if (byName.put(offer.head().replace(' ', '-'), offer) != null) {
                 throw new IllegalArgumentException("two commands begin with `" + offer.head() + "`");
             }
         }
     }
 
-    /// Finds a command by Discord's full name for it: `quorate replace-member`, or `quorate more save-snapshot`.
+    /// Finds a command by Discord's full name for it, such as `quorate more save-snapshot` or `quorate-add-members`.
     Optional<Offer> find(String fullName) {
-        return Optional.ofNullable(byName.get(fullName.substring(fullName.lastIndexOf(' ') + 1)));
+        var start = fullName.startsWith(PREFIX) ? PREFIX.length() : fullName.lastIndexOf(' ') + 1;
+        return Optional.ofNullable(byName.get(fullName.substring(start)));
     }
 
     Optional<Field> field(String fullName, String option) {
@@ -91,17 +116,38 @@ final class CommandTree {
                         .findFirst());
     }
 
-    /// Returns the command to register in a guild. Throws if the commands do not fit even with the group.
-    SlashCommandData data() {
-        Predicate<String> below = name -> (!ON_TOP.contains(name) && !name.equals(WITHOUT_ROOM)) || name.equals(TWICE);
-        var tooMany = byName.keySet().stream().filter(below).count() - MOST_ON_A_LEVEL;
-        var onlyGlobal = GLOBAL.stream().limit(Math.max(0, tooMany)).toList();
-        var more = subcommands(below.and(name -> !onlyGlobal.contains(name)));
-        return root().addSubcommands(subcommands(ON_TOP::contains))
-                .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions").addSubcommands(more));
+    /// Returns the commands to register in a guild, `/quorate` first. Throws if one does not fit. JDA checks the names
+    /// and the size of each level.
+    List<SlashCommandData> inGuild() {
+        var commands = new ArrayList<SlashCommandData>();
+        commands.add(root().addSubcommands(subcommands(ON_TOP::contains))
+                .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions")
+                        .addSubcommands(subcommands(UNDER_MORE::contains))));
+        subcommands(name -> !ON_TOP.contains(name) && !UNDER_MORE.contains(name))
+                .forEach(own -> commands.add(Commands.slash(PREFIX + own.getName(), own.getDescription())
+                        .addOptions(own.getOptions())));
+        requireAtMost(MOST_COMMANDS, commands.size(), "slash commands");
+        commands.forEach(command ->
+                requireAtMost(MOST_CHARACTERS, characters(command.toData()), "characters in /" + command.getName()));
+        return commands;
     }
 
-    /// Returns the command to register for the app. All that it has is also under `more`, while there is room.
+    private static void requireAtMost(int most, int count, String what) {
+        if (count > most) {
+            throw new IllegalArgumentException("Discord allows " + most + " " + what + ", and there are " + count);
+        }
+    }
+
+    private static int characters(DataObject part) {
+        return part.getString("name").length()
+                + part.getString("description").length()
+                + part.optArray("options").stream()
+                        .flatMap(options -> options.stream(DataArray::getObject))
+                        .mapToInt(CommandTree::characters)
+                        .sum();
+    }
+
+    /// Returns the command to register for the app. All that it has is also under `more`.
     SlashCommandData global() {
         return root().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
     }
@@ -115,11 +161,6 @@ final class CommandTree {
                 .filter(named -> names.test(named.getKey()))
                 .map(named -> subcommand(named.getKey(), named.getValue()))
                 .toList();
-    }
-
-    private static String name(String head) {
-        var name = head.replace(' ', '-');
-        return name.substring(0, Math.min(LONGEST_NAME, name.length()));
     }
 
     private static SubcommandData subcommand(String name, Offer offer) {

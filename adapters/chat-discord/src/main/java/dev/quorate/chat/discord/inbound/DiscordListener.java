@@ -31,7 +31,7 @@ public record DiscordListener(
     /// Creates the gateway. Throws if the commands exceed Discord's limits.
     public Gateway through(Gateway.Address address, Rest rest, Breaker breaker) {
         var tree = new CommandTree(offers);
-        tree.data();
+        tree.inGuild();
         var answers = new Acknowledger(tokens);
         return new Gateway(
                 address,

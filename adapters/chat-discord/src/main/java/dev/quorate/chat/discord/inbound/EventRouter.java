@@ -73,7 +73,7 @@ final class EventRouter implements EventListener {
             return;
         }
         guild.updateCommands()
-                .addCommands(tree.data())
+                .addCommands(tree.inGuild())
                 .queue(
                         _ -> LOG.info("Discord: /{} is there in guild {}", CommandTree.ROOT, guild.getId()),
                         why -> LOG.warn(

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
-import net.dv8tion.jda.api.interactions.commands.build.SubcommandGroupData;
 import org.junit.jupiter.api.Test;
 
 /// The grammar within the limits that Discord has for commands; JDA throws on what is beyond them.
@@ -29,7 +28,7 @@ final class CommandTreeTest {
     @Test
     void each_command_is_a_subcommand_of_one_word_with_its_options() {
         var tree = new CommandTree(Listener.grammar().offers());
-        var data = tree.data();
+        var data = tree.inGuild().getFirst();
         assertThat(data.getName()).isEqualTo("quorate");
         assertThat(data.getSubcommands())
                 .extracting(SubcommandData::getName)
@@ -44,49 +43,39 @@ final class CommandTreeTest {
     }
 
     @Test
-    void new_commands_go_under_more_and_move_no_other() {
-        var tree = new CommandTree(grammar(15, "replace", "add", "move").offers());
-        assertThat(tree.data().getSubcommandGroups())
-                .extracting(SubcommandGroupData::getName)
-                .containsExactly("more");
-        assertThat(tree.data().getSubcommands())
-                .extracting(SubcommandData::getName)
-                .containsExactlyElementsOf(new CommandTree(grammar(0).offers())
-                        .data().getSubcommands().stream()
-                                .map(SubcommandData::getName)
-                                .toList());
-        assertThat(tree.find("quorate more add-thing-13")).map(Offer::head).contains("add thing 13");
+    void new_commands_stand_alone_and_move_no_other() {
+        var tree = new CommandTree(grammar(60, "replace", "add", "move").offers());
+
+        assertThat(tree.inGuild().getFirst().toData().toString())
+                .isEqualTo(new CommandTree(grammar(0).offers())
+                        .inGuild()
+                        .getFirst()
+                        .toData()
+                        .toString());
+        assertThat(tree.inGuild())
+                .filteredOn(command -> command.getName().contains("-thing-"))
+                .hasSize(60);
+        assertThat(tree.find("quorate-add-thing-13")).map(Offer::head).contains("add thing 13");
+        assertThat(tree.field("quorate-add-thing-13", "member")).isPresent();
     }
 
     @Test
-    void a_full_group_gives_up_only_what_the_global_command_has() {
-        var free = 25 - more(grammar(0)).size();
-        var crowded = grammar(free + 1, "replace");
-
-        assertThat(more(grammar(free, "replace"))).hasSize(25).contains("page");
-        assertThat(more(crowded)).hasSize(25).doesNotContain("page").contains("diagnose");
-        assertThat(new CommandTree(crowded.offers()).global().getSubcommands())
-                .extracting(SubcommandData::getName)
-                .contains("page");
-    }
-
-    private static List<String> more(Grammar grammar) {
-        return new CommandTree(grammar.offers())
-                .data().getSubcommandGroups().getFirst().getSubcommands().stream()
-                        .map(SubcommandData::getName)
-                        .toList();
+    void too_many_commands_are_refused() {
+        assertThatThrownBy(() -> new CommandTree(grammar(100, "replace").offers()).inGuild())
+                .hasMessageContaining("100 slash commands");
     }
 
     @Test
-    void what_has_no_room_in_groups_either_is_refused_when_the_bot_starts() {
-        assertThatThrownBy(() -> new CommandTree(grammar(40, "replace").offers()).data())
-                .isInstanceOf(IllegalArgumentException.class);
+    void a_long_name_is_refused_and_not_cut() {
+        assertThatThrownBy(() -> new CommandTree(grammar(1, "x".repeat(17)).offers()).inGuild())
+                .hasMessageContaining("32");
     }
 
     @Test
     void a_wordysummary_is_cut_to_what_discord_shows() {
         var wordy = new Named("x", Phrase.of("replace member X:MEMBER"), "very ".repeat(40) + "long");
-        var data = new CommandTree(new Grammar(List.of(wordy)).offers()).data();
+        var data =
+                new CommandTree(new Grammar(List.of(wordy)).offers()).inGuild().getFirst();
         assertThat(data.getSubcommands().getFirst().getDescription())
                 .hasSizeLessThanOrEqualTo(100)
                 .endsWith("[cut]");

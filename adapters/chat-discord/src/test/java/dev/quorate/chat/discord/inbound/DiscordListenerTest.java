@@ -21,7 +21,6 @@ import dev.quorate.core.testing.Await;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
-import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -137,8 +136,11 @@ final class DiscordListenerTest {
     @Test
     void each_command_filled_in_is_parsed_as_its_sentence() {
         var filled = new HashMap<String, Integer>();
-        var onTop = new CommandTree(Listener.grammar().offers())
-                .data().getSubcommands().stream().map(SubcommandData::getName).toList();
+        var paths = new HashMap<String, String>();
+        for (var command : new CommandTree(Listener.grammar().offers()).inGuild()) {
+            paths.put(command.getName().replace("quorate-", ""), "quorate-");
+            command.getSubcommands().forEach(sub -> paths.put(sub.getName(), "quorate "));
+        }
         for (var offer : Listener.grammar().offers()) {
             var values = new ArrayList<Object>();
             var map = new HashMap<String, String>();
@@ -148,8 +150,7 @@ final class DiscordListenerTest {
                 values.add(sample(field));
             });
             var name = offer.head().replace(' ', '-');
-            var used = alice.commands(
-                    ROOM, (onTop.contains(name) ? "quorate " : "quorate more ") + name, values.toArray());
+            var used = alice.commands(ROOM, paths.getOrDefault(name, "quorate more ") + name, values.toArray());
             used.awaitAnswer();
             filled.merge(offer.sentence(map), 1, Integer::sum);
         }
