@@ -1,12 +1,17 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.redaction.Redaction;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -25,6 +30,7 @@ import org.slf4j.LoggerFactory;
 
 record Exam(HostView.Reached host, Redaction redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
+    private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
     /// A visit that the host cuts short still gives what was read until then.
@@ -57,7 +63,10 @@ record Exam(HostView.Reached host, Redaction redaction) {
                 ports(),
                 container(),
                 peerPorts(),
-                setup()));
+                setup(),
+                user(),
+                needs(),
+                advertisedNames()));
         arguments.addAll(new TreeSet<>(certificates().values()));
         return Command.of(Script.EXAMINE, arguments.toArray(String[]::new))
                 .withLogIn(unit.flatMap(UnitFacts::walDirectory)
@@ -69,7 +78,8 @@ record Exam(HostView.Reached host, Redaction redaction) {
         return Stream.of(
                         setting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379"),
                         setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"),
-                        setting("ETCD_LISTEN_METRICS_URLS").orElse(""))
+                        setting("ETCD_LISTEN_METRICS_URLS").orElse(""),
+                        setting("ETCD_ADVERTISE_CLIENT_URLS").orElse(""))
                 .flatMap(urls -> PORT.matcher(urls).results().map(port -> port.group(1)))
                 .distinct()
                 .collect(Collectors.joining(" "));
@@ -96,8 +106,52 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         named(unit, "ETCD_KEY_FILE", "client-transport-security.key-file").stream(),
                         named(unit, "ETCD_PEER_KEY_FILE", "peer-transport-security.key-file").stream()))
                 .flatMap(paths -> paths)
-                .filter(path -> path.matches("/[\\w./@:+-]{1,300}"))
+                .filter(path -> path.matches(PLAIN_PATH))
                 .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    private String user() {
+        return host.unit()
+                .map(unit -> unit.user().isEmpty() ? "root" : unit.user())
+                .filter(ScriptArguments::isUser)
+                .orElse("");
+    }
+
+    /// What an etcd that is not up must open, each as USE:PATH. In a container, paths and users are not the host's.
+    private String needs() {
+        return host.unit().stream()
+                .filter(unit -> !user().isEmpty()
+                        && !unit.activeState().equals("active")
+                        && unit.container().isEmpty())
+                .flatMap(unit -> EtcdCommand.of(unit).stream()
+                        .flatMap(command -> Stream.of(
+                                needs(HostLookups.Use.RUN, Stream.of(command.program())),
+                                needs(HostLookups.Use.READ, new StartNeeds(host.address(), unit).tlsFiles()),
+                                needs(HostLookups.Use.READ, unit.configFile().map(HostView.ConfigFile::path).stream()),
+                                needs(
+                                        HostLookups.Use.WRITE,
+                                        host.facts().data().stream()
+                                                .flatMap(data -> Stream.of("", "/member/wal", "/member/snap/db")
+                                                        .map(data.path()::concat))))))
+                .flatMap(words -> words)
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> needs(HostLookups.Use use, Stream<String> paths) {
+        return paths.filter(path -> path.matches(PLAIN_PATH) && !path.startsWith("/run/credentials/"))
+                .map(path -> use + ":" + path);
+    }
+
+    private String advertisedNames() {
+        return host.unit().stream()
+                .flatMap(unit -> UnitUrls.of(unit, "ETCD_ADVERTISE_CLIENT_URLS").stream())
+                .map(Url::address)
+                .filter(name -> !name.isNumeric() && !name.isLocal())
+                .map(Address::value)
+                .distinct()
+                .limit(2)
                 .collect(Collectors.joining(" "));
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.redaction.Redaction;
@@ -29,6 +30,8 @@ record ExamReading(Report report, Redaction redaction) {
 
     private static final Pattern FILE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
     private static final Pattern DATED = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
+    private static final Pattern ACCESS =
+            Pattern.compile("(?m)^(READ|ENTER|RUN|WRITE) (ALLOWED|DENIED|MISSING) (\\d{1,11}) (/[\\w./@:+-]{1,300})$");
     private static final Pattern LIMIT = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
     private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
     private static final Pattern LISTENER =
@@ -53,7 +56,21 @@ record ExamReading(Report report, Redaction redaction) {
                                         redaction.line(found.group(2))))
                                 .distinct()
                                 .toList())
-                .with(timeline(), PeerConnections.in(report.text("connections")));
+                .with(timeline(), PeerConnections.in(report.text("connections")))
+                .with(lookups());
+    }
+
+    private HostLookups lookups() {
+        return new HostLookups(
+                all(ACCESS, "access")
+                        .map(found -> new HostLookups.PathAccess(
+                                found.group(4),
+                                HostLookups.Use.valueOf(found.group(1)),
+                                HostLookups.Access.valueOf(found.group(2)),
+                                Instant.ofEpochSecond(number(found, 3))))
+                        .toList(),
+                report.values("user").stream().findFirst().map("yes"::equals),
+                report.values("unresolved"));
     }
 
     private HostTimes timeline() {

@@ -1,11 +1,11 @@
-# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
+# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES USER NEEDS NAMES [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
 # An empty argument is "not known". CONTAINER is an engine, perhaps with a name, whose log is not in the journal.
 # Prints pairs of NUL-ended texts, as look.sh does. Whatever may hang has a time limit, and the data's disk comes last.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7
-shift 7
+unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7 user=$8 needs=$9 names=${10}
+shift 10
 
 say() { printf '%s\0' "$@"; }
 briefly() { timeout -k 0.2 "$@" 2>/dev/null; }
@@ -135,6 +135,50 @@ left_behind() { # DIRECTORY; reads etcd's log, the newest line first
     say files "$(briefly 0.5 stat -L -c '%s %n' -- "$former/member/wal")"
 }
 
+# Prints each USE:PATH, and the directories on the way to it, also behind links.
+with_directories() {
+  for need; do
+    echo "$need"
+    for above in "${need#*:}" "$(briefly 0.5 readlink -m -- "${need#*:}")"; do
+      while above=${above%/*}; [ -n "$above" ]; do echo "ENTER:$above"; done
+    done
+  done | sort -u
+}
+
+# The user tests a descriptor that root has opened, so a closed directory does not hide which files in it are closed too.
+access() { # USER GROUP GROUPS; reads USE:PATH
+  while IFS=: read -r use path; do
+    changed=$(briefly 0.5 stat -L -c %Z -- "$path")
+    case $? in 0) ;; 1) echo "$use MISSING 0 $path"; continue ;; *) return 1 ;; esac
+    [ -f "$path" ] || [ -d "$path" ] || continue
+    case $use in READ) right=-r ;; WRITE) right=-w ;; *) right=-x ;; esac
+    # shellcheck disable=SC2016  # the user's shell expands it
+    answer=$(briefly 0.5 setpriv --reuid="$1" --regid="$2" --groups="$3" -- \
+      sh -c 'if test "$1" /proc/self/fd/0; then echo ALLOWED; else echo DENIED; fi' sh "$right" <"$path") || return 1
+    echo "$use $answer $changed $path"
+  done
+}
+
+# Says nothing of a unit that sees other paths than we do, or has other rights than its user and groups.
+rights() {
+  settings=$(briefly 1 systemctl show \
+    --property=Group,SupplementaryGroups,DynamicUser,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,AmbientCapabilities -- "$unit") || return 0
+  ! printf '%s\n' "$settings" | grep -qE '^(Root|Bind)[A-Za-z]*=.|^DynamicUser=yes|cap_dac_' || return 0
+  groups=$(briefly 0.5 id -G -- "$user")
+  case $? in 0) say user yes ;; 1) say user no; return ;; *) return 0 ;; esac
+  more=$(printf '%s\n' "$settings" | sed -n 's/^[A-Za-z]*Groups\?=//p')
+  for name in $more; do groups="$groups $(briefly 0.5 getent group -- "$name" | cut -d : -f 3)"; done
+  # shellcheck disable=SC2086  # names without blanks
+  found=$(with_directories $needs | access "$user" "${groups%% *}" "$(echo "$groups" | tr ' ' ,)") && say access "$found"
+}
+
+unresolved() { # NAME...
+  for name; do
+    briefly 0.5 getent hosts -- "$name" >/dev/null
+    [ $? != 2 ] || say unresolved "$name"
+  done
+}
+
 now=$(date +%s)
 say '' '' clock "$now"
 logs
@@ -152,6 +196,9 @@ process
 connections
 # shellcheck disable=SC2086  # names without blanks
 say age "$(ps -o etimes= -p 1 2>/dev/null)" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
+# shellcheck disable=SC2086  # names without blanks
+unresolved $names
+[ -z "$needs" ] || rights
 [ -n "$directory" ] || exit 0
 known=none wal=${QUORATE_WAL:-$directory/member/wal}
 disk "$directory"

@@ -101,6 +101,24 @@ final class ExamTest {
     }
 
     @Test
+    void the_directories_behind_a_link_are_tested_too() throws Exception {
+        var link = Files.createSymbolicLink(temporary.resolve("key"), temporary.resolve("private/key"));
+
+        assertThat(run("with_directories READ:" + link).lines())
+                .contains("READ:" + link, "ENTER:" + temporary, "ENTER:" + temporary.resolve("private"));
+    }
+
+    @Test
+    void what_the_user_may_open_is_read() {
+        var lookups = exam("user", "yes", "access", "READ DENIED 9 /a/key\nENTER DENIED 9 /a\nREAD MISSING 0 /a/ca")
+                .lookups();
+
+        assertThat(lookups.denied()).containsExactly("/a", "/a/key");
+        assertThat(lookups.missing()).containsExactly("/a/ca");
+        assertThat(lookups.hasUser()).contains(true);
+    }
+
+    @Test
     void connections_and_the_times_of_files_are_read() {
         var exam = exam(
                 "clock",

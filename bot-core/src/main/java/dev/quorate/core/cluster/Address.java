@@ -28,6 +28,16 @@ public record Address(String value) implements Comparable<Address> {
         return c <= 'z' && (Character.isLetterOrDigit(c) || "._:-".indexOf(c) >= 0);
     }
 
+    /// Whether it is an IP address, and no name.
+    public boolean isNumeric() {
+        return value.matches("[0-9.]+|.*:.*");
+    }
+
+    /// Whether it means another machine wherever it is read.
+    public boolean isLocal() {
+        return value.matches("(?i)localhost\\.?|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
+    }
+
     @Override
     public int compareTo(Address other) {
         return value.compareTo(other.value);

@@ -189,10 +189,11 @@ public sealed interface ClusterHealth permits Picture {
         var term = newest.status().term();
         var leader = newest.status().leader();
         var health = new TreeMap<MemberId, Health>();
-        reading.members().forEach(member -> health.put(member.id(), health(state, member, leader, term)));
+        var members = new ClientUrls(state).withOwnOnly(reading.members());
+        members.forEach(member -> health.put(member.id(), health(state, member, leader, term)));
         var clear = new Clear(
                 newest.status().clusterId(),
-                reading.members(),
+                members,
                 leader,
                 term,
                 current.stream()

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 /// What is read on a host only to find a cause. What could not be read is empty, never zero.
 ///
 /// - `log`: the last lines without stack traces, the oldest first
@@ -29,7 +30,8 @@ public record HostExam(
         List<Listener> listeners,
         Optional<StartTrial> nextStart,
         HostTimes timeline,
-        List<PeerConnection> connections) {
+        List<PeerConnection> connections,
+        HostLookups lookups) {
 
     public HostExam {
         log = List.copyOf(log);
@@ -39,6 +41,33 @@ public record HostExam(
         addresses = List.copyOf(addresses);
         listeners = List.copyOf(listeners);
         connections = List.copyOf(connections);
+    }
+
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners,
+            Optional<StartTrial> nextStart,
+            HostTimes timeline,
+            List<PeerConnection> connections) {
+        this(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                HostLookups.NONE);
     }
 
     public HostExam(
@@ -83,7 +112,18 @@ public record HostExam(
 
     public HostExam with(Map<Role, Symptoms.Certificate> found) {
         return new HostExam(
-                log, found, disks, files, memory, process, addresses, listeners, nextStart, timeline, connections);
+                log,
+                found,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                lookups);
     }
 
     public HostExam with(FileSystem disk) {
@@ -98,7 +138,8 @@ public record HostExam(
                 listeners,
                 nextStart,
                 timeline,
-                connections);
+                connections,
+                lookups);
     }
 
     public HostExam with(StartTrial tried) {
@@ -113,7 +154,8 @@ public record HostExam(
                 listeners,
                 Optional.of(tried),
                 timeline,
-                connections);
+                connections,
+                lookups);
     }
 
     public HostExam with(Memory found) {
@@ -128,7 +170,8 @@ public record HostExam(
                 listeners,
                 nextStart,
                 timeline,
-                connections);
+                connections,
+                lookups);
     }
 
     public HostExam with(EtcdProcess found) {
@@ -143,12 +186,40 @@ public record HostExam(
                 listeners,
                 nextStart,
                 timeline,
-                connections);
+                connections,
+                lookups);
     }
 
     public HostExam with(HostTimes found, List<PeerConnection> open) {
         return new HostExam(
-                log, certificates, disks, files, memory, process, addresses, listeners, nextStart, found, open);
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                found,
+                open,
+                lookups);
+    }
+
+    public HostExam with(HostLookups found) {
+        return new HostExam(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections,
+                found);
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.

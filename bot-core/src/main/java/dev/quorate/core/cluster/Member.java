@@ -33,6 +33,10 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
         return false;
     }
 
+    public boolean hasPeerUrlAt(Address address) {
+        return isAt(address, peerUrls);
+    }
+
     public boolean hasPeerUrl(Url url) {
         return peerUrls.contains(url);
     }

@@ -63,6 +63,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
                         ? listed
                         : List.<Member>of())
                 .filter(listed -> !listed.isEmpty())
+                .map(new ClientUrls(seen)::withOwnOnly)
                 .findFirst();
     }
 

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 /// etcd refuses its flags, variables or configuration file.
 
 final class BadSettings implements HostCause {
-    private static final Pattern TWICE =
-            Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
-    private static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
+    static final Pattern TWICE = Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
+    static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
     private static final Pattern INVALID = Pattern.compile(
             "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
                     + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"

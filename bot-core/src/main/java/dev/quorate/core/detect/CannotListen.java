@@ -1,7 +1,6 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -9,6 +8,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// etcd cannot open its ports, or another etcd holds its data.
 
 final class CannotListen implements HostCause {
@@ -17,6 +17,7 @@ final class CannotListen implements HostCause {
 
     static final Pattern TAKEN = Pattern.compile(LISTEN + "address already in use");
 
+    static final Pattern NOT_OURS = Pattern.compile(LISTEN + "cannot assign requested address");
     private static final Pattern LOCKED = Pattern.compile(
             "file already locked|is flocked by another process|another etcd process is (using|running)");
     private static final Code PORT = new Code(
@@ -50,7 +51,7 @@ final class CannotListen implements HostCause {
                 .find(
                         TAKEN,
                         PORT,
-                        line -> holder(host, line)
+                        line -> holder(host, line.group(2))
                                         .map(found -> "process " + found.pid() + " (" + Figures.foreign(found.program())
                                                 + ")")
                                         .orElse("another process")
@@ -58,26 +59,19 @@ final class CannotListen implements HostCause {
                         line -> new HostCures(host)
                                 .repair(
                                         "see what that process is, and stop it if you do not need it",
-                                        holder(host, line)
+                                        holder(host, line.group(2))
                                                 .map(found -> "systemctl status " + found.pid())
-                                                .orElse("ss -ltnp 'sport = :" + line.group(2) + "'")))
-                .filter(_ -> !isFreeAgain(host));
+                                                .orElse("ss -ltnp 'sport = :" + line.group(2) + "'")));
     }
 
-    /// Whether the port that the last start failed over has been released since.
-    static boolean isFreeAgain(ExaminedHost host) {
-        return host.exam().isPresent()
-                && host.unit().filter(UnitFacts::stopped).isPresent()
-                && host.lastStart()
-                        .find(TAKEN)
-                        .filter(line -> holder(host, line).isEmpty())
-                        .isPresent();
-    }
-
-    private static Optional<HostExam.Listener> holder(ExaminedHost host, LastStart.Match line) {
+    /// The unit's own etcd is not in its way.
+    static Optional<HostExam.Listener> holder(ExaminedHost host, String port) {
         return host.exam().stream()
                 .flatMap(exam -> exam.listeners().stream())
-                .filter(listener -> listener.port() == Integer.parseInt(line.group(2)))
+                .filter(listener -> listener.port() == Integer.parseInt(port))
+                .filter(listener -> host.unit()
+                        .filter(unit -> unit.mainPid() == listener.pid())
+                        .isEmpty())
                 .findFirst();
     }
 

@@ -104,6 +104,7 @@ public final class Detectors {
                 new WrongPeerUrl(),
                 new PeerScheme(),
                 new ForgottenLearner(),
+                new WrongClientUrl(),
                 new EvenVoters());
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -49,6 +50,10 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
 
     Optional<HostExam> exam() {
         return seen.exam().of(address());
+    }
+
+    HostLookups lookups() {
+        return exam().map(HostExam::lookups).orElse(HostLookups.NONE);
     }
 
     Optional<ClusterHealth.Clear> quorum() {

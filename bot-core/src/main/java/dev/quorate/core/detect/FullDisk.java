@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /// The disk under the data has no space or no inodes left.
 
 final class FullDisk implements HostCause {
@@ -42,11 +43,10 @@ final class FullDisk implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         var logged = host.lastStart().clues(NO_SPACE);
-        // A start that fails gives back what it had allocated, so the disk need not look quite full.
-        var needed = logged.isEmpty() ? LOG_FILE : 4 * LOG_FILE;
+
         return host.exam().stream()
                 .flatMap(exam -> exam.disks().stream())
-                .filter(disk -> !disk.readOnly() && (disk.freeBytes() < needed || lacksInodes(disk)))
+                .filter(disk -> !disk.readOnly() && isFull(disk, !logged.isEmpty()))
                 .filter(_ -> !logged.isEmpty() || !runs(host))
                 .findFirst()
                 .map(disk -> CODE.on(host.address(), "etcd is down on " + host.address() + ", and its disk is full.")
@@ -57,6 +57,11 @@ final class FullDisk implements HostCause {
                                         ? "Its data is damaged or missing, too. A new member needs the space first."
                                         : "I saw no damage to its data, so it needs no replacement.")
                         .curedBy(new HostCures(host).repair(what(disk, host), search(disk))));
+    }
+
+    /// A start that fails gives back what it had allocated, so after it the disk need not look quite full.
+    static boolean isFull(HostExam.FileSystem disk, boolean afterFailure) {
+        return disk.freeBytes() < (afterFailure ? 4 * LOG_FILE : LOG_FILE) || lacksInodes(disk);
     }
 
     private static boolean runs(ExaminedHost host) {

@@ -1,26 +1,30 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
 /// A start fails over something that the host lacks: a file, a user, the program or its image.
 
 final class MissingFiles implements HostCause {
-    private static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
-    private static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
-    private static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
+    static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
+    static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
+    static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
     private static final Pattern NO_PAIR = Pattern.compile(
             "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
                     + "|private key( type)? does not match)");
     private static final Pattern HALF_PAIR = Pattern.compile("KeyFile and CertFile must both be present");
-    private static final Pattern NO_USER = Pattern.compile("status=217/USER");
-    private static final Pattern NO_PROGRAM =
+    static final Pattern NO_USER = Pattern.compile("status=217/USER");
+    static final Pattern NO_PROGRAM =
             Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
     private static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
     private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
@@ -29,7 +33,7 @@ final class MissingFiles implements HostCause {
             Pattern.compile("without ETCD_UNSUPPORTED_ARCH=\\w+ set|ETCD_UNSUPPORTED_ARCH is not set");
     private static final Pattern NO_IMAGE = Pattern.compile(
             "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
-    private static final Pattern NO_ACCESS =
+    static final Pattern NO_ACCESS =
             Pattern.compile("(cannot access data directory|failed to open database|mkdir /).{0,400}permission denied");
     private static final Code DENIED = code(
             "file-not-readable",
@@ -88,20 +92,7 @@ final class MissingFiles implements HostCause {
         var errors = new StartErrors(host);
         var cures = new HostCures(host);
         var pairs = KeyPairs.of(host);
-        return errors.find(
-                        CLOSED,
-                        DENIED,
-                        line -> host.user() + " may not open " + line.group(1),
-                        line -> cures.repair(
-                                "let the user " + host.user()
-                                        + " read that file, and check that it may enter each directory above it",
-                                "setfacl -m u:" + host.user() + ":r " + line.group(1),
-                                "namei -l " + line.group(1)))
-                .or(() -> errors.find(
-                        ABSENT,
-                        MISSING,
-                        line -> "there is no " + line.group(1),
-                        _ -> cures.edit("put that file back, or correct the setting that names it")))
+        return unopened(host)
                 .or(() -> errors.find(
                         NO_SETTINGS,
                         MISSING,
@@ -122,6 +113,82 @@ final class MissingFiles implements HostCause {
                         _ -> "a port with TLS lacks the setting for its certificate or for its key",
                         _ -> cures.edit(
                                 "set both cert-file and key-file, and both peer-cert-file and peer-key-file,")));
+    }
+
+    /// etcd logs only the first file that it cannot open. Where the host shows them, all are named.
+    private static Optional<Finding> unopened(ExaminedHost host) {
+        var errors = new StartErrors(host);
+        var cures = new HostCures(host);
+        var now = host.lookups();
+        if (!now.denied().isEmpty() || !now.missing().isEmpty()) {
+            return Stream.of(CLOSED, ABSENT)
+                    .flatMap(logged -> errors
+                            .find(
+                                    logged,
+                                    now.denied().isEmpty() ? MISSING : DENIED,
+                                    _ -> allUnopened(host),
+                                    _ -> openAll(host))
+                            .stream())
+                    .findFirst();
+        }
+        return errors.find(
+                        CLOSED,
+                        DENIED,
+                        line -> now.allows(line.group(1))
+                                ? "it was denied " + line.group(1) + ", which its user may read now"
+                                : host.user() + " may not open " + line.group(1),
+                        line -> now.allows(line.group(1))
+                                ? cures.repair(
+                                        "check what SELinux, AppArmor and the unit's sandbox allow",
+                                        "ls -lZ " + line.group(1))
+                                : cures.repair(
+                                        "let the user " + host.user()
+                                                + " read that file, and check that it may enter each directory above"
+                                                + " it",
+                                        "setfacl -m u:" + host.user() + ":r " + line.group(1),
+                                        "namei -l " + line.group(1)))
+                .or(() -> errors.find(
+                        ABSENT,
+                        MISSING,
+                        line -> now.allows(line.group(1))
+                                ? "it did not find " + line.group(1) + ", which is there now"
+                                : "there is no " + line.group(1),
+                        line -> cures.edit(
+                                now.allows(line.group(1))
+                                        ? "check whether a setting such as ProtectHome= or PrivateTmp= hides that file"
+                                        : "put that file back, or correct the setting that names it")));
+    }
+
+    private static String allUnopened(ExaminedHost host) {
+        var now = host.lookups();
+        var clauses = new ArrayList<String>();
+        if (!now.denied().isEmpty()) {
+            clauses.add(host.user() + " may not open " + Figures.list(now.denied()));
+        }
+        if (!now.missing().isEmpty()) {
+            clauses.add("there is no " + String.join(" and no ", now.missing()));
+        }
+        return String.join(", and ", clauses);
+    }
+
+    private static List<Cure> openAll(ExaminedHost host) {
+        var now = host.lookups();
+        var cures = new HostCures(host);
+        if (now.denied().isEmpty()) {
+            return cures.edit("put back what is missing, or correct the setting that names it");
+        }
+        return cures.repair(
+                (now.missing().isEmpty() ? "" : "put back what is missing, and ") + "give the user " + host.user()
+                        + " access, with chown or with setfacl from the package acl",
+                Stream.concat(grant(host, HostLookups.Use.ENTER, "x"), grant(host, HostLookups.Use.READ, "r"))
+                        .toArray(String[]::new));
+    }
+
+    private static Stream<String> grant(ExaminedHost host, HostLookups.Use use, String right) {
+        var paths = host.lookups().paths(use, HostLookups.Access.DENIED);
+        return paths.isEmpty()
+                ? Stream.empty()
+                : Stream.of("setfacl -m u:" + host.user() + ":" + right + " " + String.join(" ", paths));
     }
 
     /// The owner is right, or [WrongOwner] would have said so.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// The kernel killed etcd for its memory, or Go could not allocate any more.
 
 final class OutOfMemory implements HostCause {
@@ -41,7 +42,7 @@ final class OutOfMemory implements HostCause {
         }
         var memory = host.exam().flatMap(HostExam::memory);
         var limit = memory.flatMap(OutOfMemory::tightest);
-        return Optional.of(CODE.on(
+        var finding = CODE.on(
                         host.address(),
                         "etcd on " + host.address() + (wasKilled ? " was OOM-killed: it" : "") + " ran out of memory.")
                 .shownBy(killed)
@@ -49,7 +50,12 @@ final class OutOfMemory implements HostCause {
                 .shownBy(memory.map(found -> host.read(figures(host, found, limit))).stream()
                         .toList())
                 .meaning("Its data is not the fault. A new member would load the same data into the same memory.")
-                .curedBy(cures(host, limit)));
+                .curedBy(cures(host, limit));
+        return host.lastStart()
+                .find(KILLED)
+                .or(() -> host.lastStart().find(STARVED))
+                .map(line -> new FaultCheck(host).confirm(line.line(), finding, finding.summary()))
+                .orElse(Optional.of(finding));
     }
 
     private static Optional<Map.Entry<String, Long>> tightest(HostExam.Memory memory) {

@@ -10,9 +10,8 @@ import java.util.regex.Pattern;
 
 /// etcd refuses its data directory, although the data in it may be whole.
 final class RefusedDirectory implements HostCause {
-    private static final Pattern MODE =
-            Pattern.compile("cannot access data directory.{0,400}without desired file permission");
-    private static final Pattern BOTH = Pattern.compile("[Bb]oth member and proxy directories exist");
+    static final Pattern MODE = Pattern.compile("cannot access data directory.{0,400}without desired file permission");
+    static final Pattern BOTH = Pattern.compile("[Bb]oth member and proxy directories exist");
     private static final Code OPEN = new Code(
             "data-directory-mode",
             Layer.HOST,

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+
 /// Makes findings of the lines with which a start failed.
 
 record StartErrors(ExaminedHost host) {
     static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
 
-    /// `why` gives a clause. Finds nothing if somebody has stopped the unit since, because the fault may be fixed.
+    /// `why` gives a clause. [FaultCheck] decides whether the line still holds.
     Optional<Finding> find(
             Pattern pattern,
             Code code,
@@ -20,12 +21,17 @@ record StartErrors(ExaminedHost host) {
             Function<LastStart.Match, List<Cure>> cures) {
         return host.lastStart()
                 .find(pattern)
-                .filter(_ -> !host.isStopped())
-                .map(line -> code.on(
-                                host.address(),
-                                "etcd does not start on " + host.address() + ": " + why.apply(line) + ".")
-                        .shownBy(line.clue())
-                        .meaning(HostCures.DATA_IS_FINE)
-                        .curedBy(cures.apply(line)));
+                .flatMap(line -> new FaultCheck(host)
+                        .confirm(
+                                line.line(),
+                                code.on(
+                                                host.address(),
+                                                "etcd does not start on " + host.address() + ": " + why.apply(line)
+                                                        + ".")
+                                        .shownBy(line.clue())
+                                        .meaning(HostCures.DATA_IS_FINE)
+                                        .curedBy(cures.apply(line)),
+                                "The last start of etcd on " + host.address() + " failed. The cause at that time was: "
+                                        + why.apply(line) + "."));
     }
 }

@@ -8,11 +8,12 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
 /// waits, and neither does one whose peers refuse it.
 
 final class StartTimeout implements HostCause {
-    private static final Pattern TIMED_OUT = Pattern.compile("start(-pre)? operation timed out");
+    static final Pattern TIMED_OUT = Pattern.compile("start(-pre)? operation timed out");
     private static final Pattern END = Pattern.compile("Failed with result '([\\w-]+)'");
     private static final Pattern REFUSED = Pattern.compile("tls: |x509: |cluster ID mismatch");
     private static final Code CODE = new Code(
@@ -52,7 +53,15 @@ final class StartTimeout implements HostCause {
                         .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
                                 + " the same time.")
                         .curedBy(new HostCures(host)
-                                .override(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")));
+                                .override(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
+                .flatMap(finding -> ends.find(TIMED_OUT)
+                        .map(line -> new FaultCheck(host)
+                                .confirm(
+                                        line.line(),
+                                        finding,
+                                        "systemd ended etcd on " + host.address()
+                                                + " before it had come up. TimeoutStartSec is " + seconds + " s now."))
+                        .orElse(Optional.of(finding)));
     }
 
     /// A member whose data the cluster lacks waits in vain, however long systemd lets it.

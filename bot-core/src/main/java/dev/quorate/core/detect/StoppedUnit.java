@@ -22,7 +22,7 @@ final class StoppedUnit implements HostCause {
     private static final Pattern DEPENDENCY = Pattern.compile("^Dependency failed for ");
     private static final Pattern PANIC = Pattern.compile("panic");
     private static final Pattern ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
-    private static final Pattern MENDED = Pattern.compile(FullDisk.NO_SPACE.pattern() + "|read-only file system");
+
     private static final Code BY_PERSON = code(
             "stopped",
             "The unit is inactive.",
@@ -61,7 +61,9 @@ final class StoppedUnit implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         return host.unit()
-                .filter(unit -> unit.stopped() && host.isMember() && !isHeldByPlan(host))
+                .filter(unit -> (unit.stopped() || (unit.crashLoops() && new FaultCheck(host).isMended()))
+                        && host.isMember()
+                        && !isHeldByPlan(host))
                 .flatMap(unit -> unit.masked() ? Optional.of(masked(host, unit)) : startable(host, unit));
     }
 
@@ -81,11 +83,12 @@ final class StoppedUnit implements HostCause {
 
     private static Optional<Finding> startable(ExaminedHost host, UnitFacts unit) {
         var log = host.lastStart();
-        if (!DataCures.isSafeToStart(host)
-                || (log.find(PANIC).isPresent() && log.find(MENDED).isEmpty())) {
+        var isMended = new FaultCheck(host).isMended();
+        if (!DataCures.isSafeToStart(host) || (log.find(PANIC).isPresent() && !isMended)) {
             return Optional.empty();
         }
-        return why(host, unit).map(finding -> withCure(finding.shownBy(log.clues(ERROR)), host));
+        return why(host, unit, isMended)
+                .map(finding -> withCure(isMended ? finding : finding.shownBy(log.clues(ERROR)), host));
     }
 
     private static Finding withCure(Finding finding, ExaminedHost host) {
@@ -108,7 +111,7 @@ final class StoppedUnit implements HostCause {
         };
     }
 
-    private static Optional<Finding> why(ExaminedHost host, UnitFacts unit) {
+    private static Optional<Finding> why(ExaminedHost host, UnitFacts unit, boolean isMended) {
         var log = host.lastStart();
         var at = host.address();
         if (host.isStopped()) {
@@ -131,12 +134,12 @@ final class StoppedUnit implements HostCause {
                     .on(at, "etcd on " + at + " was killed, and systemd does not restart it.")
                     .shownBy(log.clues(KILLED)));
         }
-        var isMended = CannotListen.isFreeAgain(host)
-                || (log.find(MENDED).isPresent()
-                        && host.exam().filter(exam -> !exam.disks().isEmpty()).isPresent());
+
         return isMended
                 ? Optional.of(NOT_RESTARTED.on(
-                        at, "etcd on " + at + " exited over a fault that is gone, and systemd does not restart it."))
+                        at,
+                        "etcd on " + at + " exited over a fault that is gone, and systemd "
+                                + (unit.stopped() ? "does not restart it." : "has not restarted it yet.")))
                 : Optional.empty();
     }
 

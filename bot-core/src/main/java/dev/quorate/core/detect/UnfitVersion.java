@@ -8,10 +8,11 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// The installed etcd refuses the data: it is older than the cluster, or an upgrade came too early.
 
 final class UnfitVersion implements HostCause {
-    private static final Pattern NEWER = Pattern.compile(
+    static final Pattern NEWER = Pattern.compile(
             "cluster cannot be downgraded|lower than determined cluster version|cannot downgrade storage"
                     + "|version \\W{0,2}3\\.\\d+\\.\\d+\\W{0,2} is not supported");
     private static final Pattern UNPREPARED =

@@ -51,23 +51,28 @@ final class UnresolvedName implements HostCause {
                         .toList();
         return new LastStart(lines)
                 .find(LOOKUP)
-                .filter(_ -> !host.isStopped())
-                .map(line -> UNRESOLVED
-                        .on(
-                                host.address(),
-                                "etcd on " + host.address() + " cannot resolve the name " + line.group(1) + ".")
-                        .shownBy(line.clue())
-                        .meaning(HostCures.DATA_IS_FINE)
-                        .curedBy(new Cure.ByHand(
-                                "On " + host.address()
-                                        + ", repair DNS or put that name into /etc/hosts, until this prints its"
-                                        + " address.",
-                                "getent hosts -- " + line.group(1)))
-                        .curedBy(
-                                isRunning || !host.hasLog()
-                                        ? List.of()
-                                        : List.of(new HostCures(host)
-                                                .start("Then start etcd, if it does not come back by itself."))));
+                .flatMap(line -> new FaultCheck(host)
+                        .confirm(
+                                line.line(),
+                                UNRESOLVED
+                                        .on(
+                                                host.address(),
+                                                "etcd on " + host.address() + " cannot resolve the name "
+                                                        + line.group(1) + ".")
+                                        .shownBy(line.clue())
+                                        .meaning(HostCures.DATA_IS_FINE)
+                                        .curedBy(new Cure.ByHand(
+                                                "On " + host.address()
+                                                        + ", repair DNS or put that name into /etc/hosts, until this"
+                                                        + " prints its address.",
+                                                "getent hosts -- " + line.group(1)))
+                                        .curedBy(
+                                                isRunning || !host.hasLog()
+                                                        ? List.of()
+                                                        : List.of(new HostCures(host)
+                                                                .start("Then start etcd, if it does not come"
+                                                                        + " back by itself."))),
+                                "etcd on " + host.address() + " could not resolve the name " + line.group(1) + "."));
     }
 
     private static boolean namesLivingHost(LogLine line, ClusterState seen) {

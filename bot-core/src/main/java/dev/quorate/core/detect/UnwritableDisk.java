@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
 
 final class UnwritableDisk implements HostCause {
@@ -44,7 +45,7 @@ final class UnwritableDisk implements HostCause {
                 .filter(HostExam.FileSystem::readOnly)
                 .findFirst()
                 .map(disk -> readOnly(host, disk))
-                .or(() -> host.isStopped() ? Optional.empty() : failing(host).or(() -> sandboxed(host)));
+                .or(() -> failing(host).or(() -> sandboxed(host)));
     }
 
     private static Finding readOnly(ExaminedHost host, HostExam.FileSystem disk) {
@@ -68,12 +69,18 @@ final class UnwritableDisk implements HostCause {
     private static Optional<Finding> failing(ExaminedHost host) {
         return host.lastStart()
                 .find(FAILED)
-                .map(line -> FAILING.on(
-                                host.address(), "etcd is down on " + host.address() + " because its disk fails.")
-                        .shownBy(line.clue())
-                        .shownBy(kernel(host))
-                        .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
-                        .curedBy(new HostCures(host).repair(check(), "dmesg --level=err,crit")));
+                .flatMap(line -> new FaultCheck(host)
+                        .confirm(
+                                line.line(),
+                                FAILING.on(
+                                                host.address(),
+                                                "etcd is down on " + host.address() + " because its disk fails.")
+                                        .shownBy(line.clue())
+                                        .shownBy(kernel(host))
+                                        .meaning("Its data may be damaged. A new member on that disk would be at the"
+                                                + " same risk.")
+                                        .curedBy(new HostCures(host).repair(check(), "dmesg --level=err,crit")),
+                                "etcd on " + host.address() + " exited because its disk failed."));
     }
 
     /// The host may write there and etcd may not, so its own view of the file system differs. A unit that has failed
@@ -82,12 +89,20 @@ final class UnwritableDisk implements HostCause {
         return host.lastStart()
                 .find(REFUSED)
                 .filter(_ -> host.unit().filter(UnitFacts::stopped).isEmpty())
-                .map(line -> READ_ONLY
-                        .on(host.address(), "etcd on " + host.address() + " sees " + line.group(1) + " as read-only.")
-                        .shownBy(line.clue())
-                        .meaning(HostCures.DATA_IS_FINE)
-                        .curedBy(new HostCures(host)
-                                .edit("correct ProtectSystem=, ReadWritePaths= or the container's mount")));
+                .flatMap(line -> new FaultCheck(host)
+                        .confirm(
+                                line.line(),
+                                READ_ONLY
+                                        .on(
+                                                host.address(),
+                                                "etcd on " + host.address() + " sees " + line.group(1)
+                                                        + " as read-only.")
+                                        .shownBy(line.clue())
+                                        .meaning(HostCures.DATA_IS_FINE)
+                                        .curedBy(new HostCures(host)
+                                                .edit("correct ProtectSystem=, ReadWritePaths= or the"
+                                                        + " container's mount")),
+                                "etcd on " + host.address() + " saw " + line.group(1) + " as read-only."));
     }
 
     private static String check() {

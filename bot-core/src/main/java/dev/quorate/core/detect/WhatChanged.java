@@ -27,8 +27,6 @@ record WhatChanged(Patient member) {
     private static final Duration SAME_START = Duration.ofSeconds(2);
 
     private static final Pattern OWN_ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
-    /// A disk that is still full or read-only has a finding of its own.
-    private static final Pattern OF_DISK = Pattern.compile(FullDisk.NO_SPACE.pattern() + "|read-only file system");
 
     /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
     /// that its cause is gone.
@@ -36,20 +34,20 @@ record WhatChanged(Patient member) {
         var onlyStarts = finding.layer() == Layer.PROCESS
                 && !finding.cures().isEmpty()
                 && finding.cures().getFirst() instanceof Cure.Command;
-        if (!onlyStarts || host.isStopped()) {
+        if (!onlyStarts || host.isStopped() || new FaultCheck(host).isMended()) {
             return finding;
         }
         return FatalLine.in(host.lastStart().lines())
                 .flatMap(fatal -> Patient.all(host.seen()).stream()
                         .filter(member -> member.host().equals(host.address()))
                         .findFirst()
-                        .flatMap(member -> new WhatChanged(member).after(fatal, finding.keeping(_ -> false), host)))
+                        .flatMap(member -> new WhatChanged(member).after(fatal, finding.keeping(_ -> false))))
                 .map(checked -> checked.curedBy(finding.cures()))
                 .orElse(finding);
     }
 
     /// Returns the finding with what to check. A file that was changed after the error may be its cure.
-    private Optional<Finding> after(LogLine fatal, Finding finding, ExaminedHost host) {
+    private Optional<Finding> after(LogLine fatal, Finding finding) {
         var newest = changedFiles().stream().findFirst().map(Map.Entry::getValue);
         if (newest.filter(fatal.at()::isBefore).isPresent()) {
             return Optional.empty();
@@ -57,14 +55,11 @@ record WhatChanged(Patient member) {
         if (newest.isPresent() && ready().isPresent()) {
             return Optional.of(addedTo(finding));
         }
-        if (!OWN_ERROR.matcher(fatal.text()).find()
-                || OF_DISK.matcher(fatal.text()).find()
-                || CannotListen.isFreeAgain(host)) {
+        if (!OWN_ERROR.matcher(fatal.text()).find()) {
             return Optional.empty();
         }
         return Optional.of(addedTo(finding.curedBy(new Cure.ByHand("On " + member.host()
-                + ", remove the cause of the error that etcd has logged. Until then,"
-                + " every start ends in the same way."))));
+                + ", remove the cause of the error that etcd has logged. Skip this if it is done already."))));
     }
 
     /// Adds what was found as evidence, and what to check as a cure.

@@ -3,6 +3,7 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
@@ -28,6 +29,9 @@ public final class HostNames {
     private final Optional<Resolver> resolver;
     /// The plan of each thread that executes a run. One may begin before the other has quite ended.
     private final Map<Thread, Fingerprint> planned = new ConcurrentHashMap<>();
+
+    /// Who last answered at each configured endpoint.
+    private final Map<Url, MemberId> answered = new ConcurrentHashMap<>();
 
     private volatile Table table;
 
@@ -67,6 +71,11 @@ public final class HostNames {
                         endpoint, at(now.logins().getOrDefault(endpoint.address(), endpoint.address()), endpoint));
     }
 
+    /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
+    public Optional<MemberId> lastAt(Url endpoint) {
+        return Optional.ofNullable(answered.get(dialed(endpoint)));
+    }
+
     /// Keeps the names that a plan has, until this thread releases them.
     public void hold(Fingerprint plan) {
         planned.put(Thread.currentThread(), plan);
@@ -82,6 +91,9 @@ public final class HostNames {
         if (resolver.isEmpty() || !old.inventory().equals(asked)) {
             return !old.inventory().equals(asked);
         }
+        seen.answered()
+                .forEach(view ->
+                        answered.put(dialed(view.endpoint()), view.status().memberId()));
         var plan = Optional.ofNullable(planned.get(Thread.currentThread()))
                 .or(() -> planned.values().stream().findAny());
         var naming = new Naming(configured, old.names(), seen, plan, Resolved.NOTHING);
@@ -101,7 +113,7 @@ public final class HostNames {
         if (resolver.isEmpty() || now.inventory().hosts().contains(word)) {
             return Optional.empty();
         }
-        var dns = Resolved.isNumeric(word)
+        var dns = word.isNumeric()
                 ? resolve(Stream.concat(Stream.of(word), configured.hosts().stream())
                         .toList())
                 : Resolved.NOTHING;
@@ -138,13 +150,13 @@ public final class HostNames {
         var logins = new HashMap<Address, Address>();
         configured.hosts().stream()
                 .sorted(Comparator.comparing((Address host) -> !wasReached(host, old, seen))
-                        .thenComparing(host -> !Resolved.isNumeric(host)))
+                        .thenComparing(host -> !host.isNumeric()))
                 .forEach(host -> logins.putIfAbsent(names.getOrDefault(host, host), host));
         var endpoints = new HashMap<Url, Url>();
         configured.endpoints().stream()
                 .sorted(Comparator.comparing((Url url) -> seen.answered().stream()
                                 .noneMatch(view -> dialed(view.endpoint()).equals(url)))
-                        .thenComparing(url -> !Resolved.isNumeric(url.address())))
+                        .thenComparing(url -> !url.address().isNumeric()))
                 .forEach(url -> endpoints.putIfAbsent(renamed(names, url), url));
         var inventory = new Inventory(
                 configured.name(),

@@ -103,9 +103,9 @@ public record Naming(
             return Stream.of(host);
         }
         return members()
-                .filter(member -> member.isAt(host) && !Resolved.isLocal(host))
+                .filter(member -> member.isAt(host) && !host.isLocal())
                 .map(Naming::name)
-                .filter(name -> !Resolved.isLocal(name));
+                .filter(name -> !name.isLocal());
     }
 
     /// A proxy or a tunnel answers as a member too, so a host that was seen must hold that member's log.
@@ -113,10 +113,10 @@ public record Naming(
         return seen.answered().stream()
                 .filter(view -> view.endpoint().address().equals(current(host)))
                 .map(view -> view.status().memberId())
-                .filter(id -> facts(host).isPresent() ? holdsLogOf(host, id) : !Resolved.isLocal(host))
+                .filter(id -> facts(host).isPresent() ? holdsLogOf(host, id) : !host.isLocal())
                 .flatMap(id -> members().filter(member -> member.id().equals(id)))
                 .map(Naming::name)
-                .filter(name -> !Resolved.isLocal(name));
+                .filter(name -> !name.isLocal());
     }
 
     private Stream<Address> byDns(Address host) {
@@ -210,7 +210,7 @@ public record Naming(
                         .sorted()
                         .findFirst())
                 .map(Url::address)
-                .filter(name -> !Resolved.isLocal(name));
+                .filter(name -> !name.isLocal());
     }
 
     private boolean holdsLogOf(Address host, MemberId member) {

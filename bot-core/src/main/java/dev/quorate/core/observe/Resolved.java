@@ -26,20 +26,11 @@ public record Resolved(Map<Address, Set<Address>> addresses) {
 
     /// Whether one is the other without its domain, as `node2` and `node2.example.com` are.
     boolean isShortFor(Address one, Address other) {
-        return !isNumeric(one)
-                && !isNumeric(other)
+        return !one.isNumeric()
+                && !other.isNumeric()
                 && !differ(one, other)
                 && (spelling(one).startsWith(spelling(other) + ".")
                         || spelling(other).startsWith(spelling(one) + "."));
-    }
-
-    static boolean isNumeric(Address address) {
-        return address.value().matches("[0-9.]+|.*:.*");
-    }
-
-    /// Whether the name means another machine wherever it is read.
-    static boolean isLocal(Address address) {
-        return spelling(address).matches("localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
     }
 
     public Set<Address> of(Address name) {

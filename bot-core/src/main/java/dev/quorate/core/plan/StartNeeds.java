@@ -34,10 +34,13 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
                 .limit(1)
                 .filter(path -> path.startsWith("/") && !unit.isPod())
                 .<Probe>map(path -> new Probe.Program(host, unit.name(), path));
-        var certificates = ports().flatMap(port -> Stream.of(port.certificate, port.key, port.authority))
-                .flatMap(Optional::stream)
-                .<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
+        var certificates = tlsFiles().<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
         return Stream.concat(program, certificates);
+    }
+
+    public Stream<String> tlsFiles() {
+        return ports().flatMap(port -> Stream.of(port.certificate, port.key, port.authority))
+                .flatMap(Optional::stream);
     }
 
     /// Also tries what the files hold. `mayRunImage` allows a container to be started for that, without a network.

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Figures;
 import dev.quorate.core.finding.Report;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+
 /// One line per member, with only those figures that were read.
 
 record MemberTable(ClusterState seen) {
@@ -49,7 +51,16 @@ record MemberTable(ClusterState seen) {
             return new Entry(wasBotLateFor(member) ? "?" : "DOWN", member.endpoint(), facts);
         }
         seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(figures(view)));
-        return new Entry("up", member.endpoint(), facts);
+        return new Entry("up", answeringAt(member), facts);
+    }
+
+    /// The port that it advertises may be wrong.
+    private String answeringAt(Member member) {
+        return seen.answeringAs(member.id())
+                .map(EndpointView.Answered::endpoint)
+                .filter(url -> url.host().equals(member.where()))
+                .map(Url::brief)
+                .orElseGet(member::endpoint);
     }
 
     private boolean wasBotLateFor(Member member) {

@@ -1,8 +1,10 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.ClientUrls;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -41,7 +43,7 @@ record Members() implements Question {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             rows.add(Report.Row.text(
                     "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + Utc.clock(seen.at())));
-            clear.members().forEach(one -> rows.add(row(clear, one)));
+            clear.members().forEach(one -> rows.add(row(clear, one, new ClientUrls(seen).advertisedBy(one))));
             return Report.of(rows);
         }
         rows.add(Report.Row.text("I cannot read a current member list of " + seen.name() + ". `diagnose` says why."));
@@ -49,14 +51,15 @@ record Members() implements Question {
         return Report.of(rows).offering(List.of("diagnose"));
     }
 
-    private static Report.Row row(ClusterHealth.Clear clear, Member member) {
+    private static Report.Row row(ClusterHealth.Clear clear, Member member, List<Url> clientUrls) {
         return Report.Row.columns(String.format(
                 Locale.ROOT,
-                "%-16s %-7s %-6s %s  name %s",
+                "%-16s %-7s %-6s %s  name %s  clients %s",
                 member.id(),
                 member.learner() ? "learner" : "voter",
                 member.id().equals(clear.leader()) ? "leader" : "",
                 member.peerUrls(),
-                member.started() ? member.name() : "(never started)"));
+                member.started() ? member.name() : "(never started)",
+                clientUrls));
     }
 }

@@ -6,11 +6,13 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
 
 public final class NamedHost {
@@ -38,7 +40,14 @@ public final class NamedHost {
                                         .flatMap(HostView.DataDirectory::wal)
                                         .map(HostView.WalIdentity::member))))
                 .map(HostView::address);
-        return Stream.of(all(seen).filter(host -> host.value().equalsIgnoreCase(word)), listed, onHosts)
+        return Stream.of(
+                        all(seen).filter(host -> host.value().equalsIgnoreCase(word)),
+                        seen.endpoints().stream()
+                                .map(EndpointView::endpoint)
+                                .filter(url -> url.brief().equalsIgnoreCase(word))
+                                .map(Url::address),
+                        listed,
+                        onHosts)
                 .flatMap(hosts -> hosts)
                 .findFirst();
     }

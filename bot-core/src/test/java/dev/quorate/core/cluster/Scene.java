@@ -199,7 +199,7 @@ public final class Scene {
     }
 
     private EndpointView view(int number) {
-        var evidence = new Evidence(AT, client(number).toString(), Duration.ofMillis(12));
+        var evidence = new Evidence(AT, spoken(client(number)).toString(), Duration.ofMillis(12));
         var learner = members.containsKey(number) && members.get(number).learner();
         var status = new EndpointView.Status(
                 CLUSTER,

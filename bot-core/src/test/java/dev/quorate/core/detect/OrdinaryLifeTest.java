@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.PeerConnection;
@@ -13,6 +14,7 @@ import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
@@ -64,6 +66,17 @@ final class OrdinaryLifeTest {
 
     static Stream<Situation> harmless() {
         return Stream.of(
+                when(
+                        "a member advertises loopback and a load balancer",
+                        ward -> ward.scene.member(
+                                2,
+                                new Member(
+                                        Scene.id(2),
+                                        "node2",
+                                        List.of(Scene.peer(2)),
+                                        List.of(new Url("http", "localhost", 2379), new Url("https", "etcd.test", 443)),
+                                        false)),
+                        WrongClientUrl.class),
                 when("one election", ward -> ward.goes(2, Metric.LEADER_CHANGES.word(), 7, 8), FlappingLeader.class),
                 when(
                         "a rolling restart moves the lead again and again",

@@ -1,0 +1,44 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What members advertise to clients. etcd checks none of it, and the bot never dials it.
+public record ClientUrls(ClusterState seen) {
+
+    /// Returns all that etcd lists for this member.
+    public List<Url> advertisedBy(Member member) {
+        return seen.answered().stream()
+                .flatMap(view -> view.reading() instanceof EndpointView.Current current
+                        ? current.members().stream()
+                        : Stream.empty())
+                .filter(listed -> listed.id().equals(member.id()))
+                .findFirst()
+                .orElse(member)
+                .clientUrls();
+    }
+
+    /// Leaves out the client URLs that lead to another member's host, as after a copy of its settings. With them, two
+    /// members would seem to be on that host.
+    List<Member> withOwnOnly(List<Member> members) {
+        return members.stream().map(member -> withOwnOnly(member, members)).toList();
+    }
+
+    private Member withOwnOnly(Member member, List<Member> members) {
+        var own = member.clientUrls().stream()
+                .filter(url -> !isOfAnother(url.address(), member, members))
+                .toList();
+        return own.equals(member.clientUrls())
+                ? member
+                : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
+    }
+
+    private boolean isOfAnother(Address host, Member member, List<Member> members) {
+        return !member.hasPeerUrlAt(host)
+                && members.stream().anyMatch(other -> other.hasPeerUrlAt(host))
+                && !host.isLocal()
+                && seen.answeringAs(member.id())
+                        .filter(view -> view.endpoint().address().equals(host))
+                        .isEmpty();
+    }
+}
