@@ -11,6 +11,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
+import dev.quorate.core.finding.Cure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -75,8 +76,11 @@ final class DoorsTest {
                     .and()
                     .doNotHaveFullyQualifiedName(ALIAS)
                     .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(packages(PACKAGES.subList(inner + 1, PACKAGES.size())))
+
+                    // Refusals carry cures, so `Cure` belongs to the innermost package. Its name is released.
+                    .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
+                                    packages(PACKAGES.subList(inner + 1, PACKAGES.size())))
+                            .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(Cure.class))))
                     .because("doors go inwards: " + String.join(" <- ", PACKAGES))
                     .check(core);
         }

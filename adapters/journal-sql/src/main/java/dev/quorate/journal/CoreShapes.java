@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
@@ -39,6 +40,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
     static final String NO_DIRECTORY = "no directory";
     static final String NO_STATE = "no state";
     static final String NO_ACCOUNT = "no account";
+    static final String NO_TURN = "no turn";
 
     private static final Set<Class<?>> ORDERS = Set.of(
             RunEvent.StopAsked.class, RunEvent.Resumed.class, RunEvent.RetryAsked.class, RunEvent.AbortAsked.class);
@@ -79,7 +81,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
     /// Supplies defaults for fields that older versions did not write, since a past run's record is never rewritten.
     /// Single-chat proposals lack `mirrors`: a missing list of places is empty, and an empty one is omitted. Older
     /// outbox entries may still be waiting during an upgrade: a fault lacks its run there, and a refusal its
-    /// findings. Older asks and orders hold only the person's name.
+    /// findings. Older asks and orders hold only the person's name, and older cures have no turn.
     @Override
     public JacksonInject.@Nullable Value findInjectableValue(AnnotatedMember part) {
         if (isPlaces(part) || isFindingsOfRefusal(part)) {
@@ -90,6 +92,9 @@ final class CoreShapes extends NopAnnotationIntrospector {
         }
         if (part.getRawType() == Card.Now.class) {
             return JacksonInject.Value.construct(NO_STATE, true, false);
+        }
+        if (part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class) {
+            return JacksonInject.Value.construct(NO_TURN, true, false);
         }
         if (isWalDirectory(part)) {
             return JacksonInject.Value.construct(NO_DIRECTORY, true, false);

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.quorate.core.approval.Origin;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Journal.JournalException;
 import java.util.List;
@@ -70,12 +71,15 @@ final class StrictJson<T> {
                 .injectableValues(new InjectableValues.Std()
                         .addValue(CoreShapes.NO_ITEMS, List.of())
                         .addValue(CoreShapes.NO_RUN, "")
+                        .addValue(CoreShapes.NO_TURN, Cure.Turn.NEXT)
                         .addValue(CoreShapes.NO_STATE, Card.Now.UNKNOWN)
                         .addValue(CoreShapes.NO_DIRECTORY, "")
                         .addValue(CoreShapes.NO_ACCOUNT, "")
                         .addValue(CoreShapes.NO_ORIGIN, Origin.UNKNOWN))
                 .addModule(new Jdk8Module())
                 .addModule(ScalarCodecs.module())
+                .addModule(AdviceCodecs.module())
+                .propertyNamingStrategy(new AdviceCodecs.StoredNames())
                 // Components only: Plan.risk() and Mark.isBack() follow from them and are no part of the record.
                 .visibility(PropertyAccessor.ALL, Visibility.NONE)
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)

@@ -39,6 +39,11 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
         return rows;
     }
 
+    /// Names the host to begin with, where several things are wrong.
+    Optional<String> where() {
+        return first.flatMap(this::where);
+    }
+
     private Optional<String> where(Finding finding) {
         var others = findings.stream()
                 .filter(other -> other.matters()

@@ -1,12 +1,12 @@
 package dev.quorate.core.advice;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.finding.FindingText;
-import dev.quorate.core.finding.Layer;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
@@ -17,15 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The one answer to "what should a person do next?". Questions, refusals, halted runs, the watch and the page all ask
-/// it. Each command is planned on the same look before it is shown. One that would be refused is left out, and what its
-/// refusal needs takes its place.
+/// The one answer to "what should a person do next?". Questions, refusals, cards, halted runs, the watch and the page
+/// all ask it. Each command is planned before it is shown. One that would be refused is left out, and the remedy of its
+/// refusal takes its place. [AdviceOrder] decides which finding is next.
 public final class Advisor {
     private final Planner planner;
     private final ClusterState seen;
-    private final Map<String, Optional<Planned>> answers = new HashMap<>();
+    private final Map<BotCommand, Optional<Planned>> answers = new HashMap<>();
 
     public Advisor(Planner planner, ClusterState seen) {
         this.planner = planner;
@@ -38,121 +39,126 @@ public final class Advisor {
 
     /// `found` are findings of this look, in the order in which to act on them.
     public Advice on(List<Finding> found) {
-        var checked = found.stream()
-                .map(finding -> finding.withCures(working(finding.cures())))
-                .toList();
-        var needsRepair = found.stream().anyMatch(finding -> finding.matters() && !Findings.isFromSnapshots(finding));
-        var curable = IntStream.range(0, found.size())
-                .filter(at -> !(needsRepair && Findings.isFromSnapshots(found.get(at))))
-                .filter(at ->
-                        found.get(at).matters() && !checked.get(at).cures().isEmpty())
-                .boxed()
-                .toList();
-        var first = curable.stream()
-                .filter(at -> isDirect(found.get(at)))
-                .findFirst()
-                .or(() -> curable.stream().findFirst());
-        return new Advice(checked, first.map(checked::get));
-    }
-
-    /// What refuses one cure is often another finding, whose own cure is the better way. But nothing overtakes a
-    /// finding that puts data at stake, and a slow or unexplained member overtakes nothing.
-    private boolean isDirect(Finding finding) {
-        return Findings.comesFirst(finding)
-                || (refusalOf(finding.cures().getFirst()).isEmpty()
-                        && finding.layer() != Layer.UNKNOWN
-                        && finding.layer() != Layer.LOAD);
+        var forNotes = new Advisor(planner.withoutReading(), seen);
+        return new Advice(
+                found.stream()
+                        .map(finding -> finding.matters() ? checked(finding) : forNotes.checked(finding))
+                        .toList(),
+                AdviceOrder.next(
+                                found,
+                                finding -> !checked(finding).cures().isEmpty(),
+                                finding -> !isRefused(finding.cures().getFirst()))
+                        .map(this::checked));
     }
 
     /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
     public Refusal completed(Refusal refusal, Advice advice) {
-        var instead = new Instead(refusal.instead()).without(this::isRefused);
-        if (advice.first().isEmpty() || instead.covers(advice.next())) {
-            return new Refusal(refusal.what(), refusal.why(), instead.text());
+        var cures = accepted(refusal.remedy().cures(), Set.of());
+        var own = cures.isEmpty()
+                ? Remedy.diagnose().withCaution(refusal.remedy().caution())
+                : refusal.remedy().withCures(cures);
+        if (advice.first().isEmpty()
+                || cures.stream().anyMatch(cure -> repeats(advice.next().getFirst(), cure))) {
+            return new Refusal(refusal.what(), refusal.why(), own);
         }
-        var step = FindingText.inOneText(advice.rows());
         var cause = advice.first()
                 .map(Finding::summary)
-                .filter(summary -> !refusal.why().contains(summary))
-                .map(summary -> summary + "\n")
-                .orElse("");
-        var own = instead.onlyRefers() ? String.join(" ", instead.warnings()) : instead.text();
-        return new Refusal(refusal.what(), refusal.why(), (own.isEmpty() ? "" : own + "\n") + cause + step);
+                .filter(summary -> !refusal.why().contains(summary));
+        var opening = Stream.concat(cause.stream(), advice.where().stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return new Refusal(refusal.what(), refusal.why(), own.followedBy(introduced(opening, advice.next())));
     }
 
-    /// A command that follows work by hand stays: no look from before that work can judge it.
-    private List<Cure> working(List<Cure> cures) {
+    /// Returns why this command would be refused now.
+    public Optional<Refusal> refusalOf(BotCommand command) {
+        return answers.computeIfAbsent(command, _ -> planner.plan(command, seen))
+                .filter(Refusal.class::isInstance)
+                .map(Refusal.class::cast);
+    }
+
+    private Finding checked(Finding finding) {
+        return finding.withCures(working(finding.cures(), Set.of()));
+    }
+
+    /// Returns the accepted cures. If there are none, it returns what the refusal of the first asks for.
+    ///
+    /// `followed` are the commands whose refusals have led here. Two refusals may point at each other.
+    private List<Cure> working(List<Cure> cures, Set<BotCommand> followed) {
+        var accepted = accepted(cures, followed);
+        return accepted.isEmpty()
+                        && !cures.isEmpty()
+                        && cures.getFirst() instanceof Cure.Command first
+                        && !followed.contains(first.request())
+                ? refusalOf(first.request())
+                        .map(refusal -> inPlaceOf(first, refusal, followed))
+                        .orElse(accepted)
+                : accepted;
+    }
+
+    /// Leaves out each refused command, and what was to follow it. A command that follows work by hand stays, because
+    /// no
+    /// look from before that work can judge it.
+    private List<Cure> accepted(List<Cure> cures, Set<BotCommand> followed) {
         var kept = new ArrayList<Cure>();
+        var followsWork = false;
+        var isLeftOut = false;
         for (var cure : cures) {
-            switch (cure) {
-                case Cure.ByHand(var words, var lines) ->
-                    kept.add(new Cure.ByHand(
-                            new Instead(words).without(this::isRefused).text(), lines));
-                case Cure.Choice(var question, var yes, var no) ->
-                    kept.addAll(choice(question, working(yes), working(no)));
-                case Cure.Command command -> {
-                    if (!isRefused(command.command()) || kept.stream().anyMatch(Cure.ByHand.class::isInstance)) {
-                        kept.add(command);
-                    } else if (cure.equals(cures.getFirst()) && cures.stream().noneMatch(this::isAccepted)) {
-                        return needs(command, new HashSet<>());
-                    }
-                }
+            if (cure instanceof Cure.Command(_, _, var turn)
+                    && (turn == Cure.Turn.INSTEAD || (turn == Cure.Turn.NEXT && !followsWork))) {
+                isLeftOut = isRefused(cure);
+                followsWork = false;
+            }
+            followsWork |= cure instanceof Cure.ByHand;
+            if (!isLeftOut) {
+                kept.addAll(cure instanceof Cure.Choice choice ? narrowed(choice, followed) : List.of(cure));
             }
         }
         return kept;
     }
 
-    private static List<Cure> choice(String question, List<Cure> yes, List<Cure> no) {
-        return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(question, yes, no));
+    /// The answer "no" stands for the harsher cure, which is never shown without the question.
+    private List<Cure> narrowed(Cure.Choice choice, Set<BotCommand> followed) {
+        var yes = working(choice.yes(), followed);
+        var no = working(choice.no(), followed);
+        return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(choice.words(), yes, no));
     }
 
-    /// Returns what the refusal asks for. If that is a command that is refused too, it is what that one needs. It is
-    /// nothing if the refusal only refers back to the diagnosis.
-    private List<Cure> needs(Cure.Command refused, Set<String> followed) {
-        var refusal = refusalOf(refused).orElseThrow();
-        var plans = new Instead(refusal.instead())
-                .commands().stream()
-                        .filter(command -> planned(command).isPresent())
-                        .toList();
-        if (!plans.isEmpty() && plans.stream().allMatch(this::isRefused) && followed.add(refused.command())) {
-            return needs(refused.replacedBy(withWarnings(refusal), plans.getFirst()), followed);
-        }
-        var instead = new Instead(refusal.instead()).without(this::isRefused);
-        if (instead.onlyRefers()) {
+    private List<Cure> inPlaceOf(Cure.Command refused, Refusal refusal, Set<BotCommand> followed) {
+        var remedy = refusal.remedy();
+        if (remedy.use() == Remedy.Use.UNLESS_DIAGNOSED) {
             return List.of();
         }
-        return instead.soleCommand()
-                .filter(command -> planned(command).isPresent())
-                .<List<Cure>>map(command -> List.of(refused.replacedBy(withWarnings(refusal), command)))
-                .orElseGet(() -> instead.asksAgain()
-                        ? List.of(
-                                new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()),
-                                refused.afterwards())
-                        : List.of(new Cure.ByHand(refusal.why() + " " + instead.text())));
+        var further = new HashSet<>(followed);
+        further.add(refused.request());
+        var cures = new ArrayList<>(working(remedy.cures(), further));
+        if (cures.isEmpty()) {
+            return cures;
+        }
+        if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN && cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
+            cures.add(refused.afterwards());
+        }
+        return introduced((refusal.why() + " " + remedy.caution()).strip() + " ", cures);
     }
 
-    private static String withWarnings(Refusal refusal) {
-        return (refusal.why() + " " + String.join(" ", new Instead(refusal.instead()).warnings())).strip();
+    private boolean isRefused(Cure cure) {
+        return cure instanceof Cure.Command command
+                && refusalOf(command.request()).isPresent();
     }
 
-    private Optional<Refusal> refusalOf(Cure cure) {
-        return cure instanceof Cure.Command(_, var command) ? refusalOf(command) : Optional.empty();
+    /// Whether `next` is this cure again, at most with an introduction.
+    private static boolean repeats(Cure next, Cure cure) {
+        return next instanceof Cure.Command command
+                ? cure.asks(command.request())
+                : next.lines().equals(cure.lines())
+                        && !cure.words().isEmpty()
+                        && next.words().endsWith(cure.words());
     }
 
-    private boolean isRefused(String command) {
-        return refusalOf(command).isPresent();
-    }
-
-    private Optional<Refusal> refusalOf(String command) {
-        return planned(command).filter(Refusal.class::isInstance).map(Refusal.class::cast);
-    }
-
-    private boolean isAccepted(Cure cure) {
-        return cure instanceof Cure.Command(_, var command)
-                && planned(command).orElse(null) instanceof Plan;
-    }
-
-    private Optional<Planned> planned(String command) {
-        return answers.computeIfAbsent(command, _ -> planner.plan(command, seen));
+    private static List<Cure> introduced(String text, List<Cure> cures) {
+        return Stream.concat(
+                        Stream.of(cures.getFirst().introducedBy(text)),
+                        cures.stream().skip(1))
+                .toList();
     }
 }

@@ -32,8 +32,8 @@ public interface SnapshotSupply {
             return switch (planned) {
                 case Plan plan -> plan.remarking(remarks);
                 // Without a login, a refusal carries the steps that somebody then types.
-                case Refusal(var what, var why, var instead) ->
-                    new Refusal(what, remarks.stream().reduce(why, (text, one) -> text + " " + one), instead);
+                case Refusal(var what, var why, var remedy) ->
+                    new Refusal(what, remarks.stream().reduce(why, (text, one) -> text + " " + one), remedy);
             };
         }
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A command that the bot advises. Cures and sentences hold this value, so that none spells a command by hand. In a
 /// sentence it prints itself in backticks.
@@ -38,7 +39,9 @@ public record BotCommand(Verb verb, String object, String clause) {
         STATUS("status"),
         RESUME("resume"),
         RETRY("retry"),
-        ABORT("abort");
+        ABORT("abort"),
+        /// A command that was given as text and has none of these verbs. The object holds all of it.
+        OTHER("");
 
         private final String head;
         private final String link;
@@ -175,9 +178,28 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     /// The command as a person types it.
     public String typed() {
-        return verb.head
-                + (object.isEmpty() ? "" : " " + object)
-                + (clause.isEmpty() ? "" : " " + verb.link + " " + clause);
+        return verb == Verb.OTHER
+                ? object
+                : verb.head
+                        + (object.isEmpty() ? "" : " " + object)
+                        + (clause.isEmpty() ? "" : " " + verb.link + " " + clause);
+    }
+
+    /// The words with which the phrase of its runbook begins. `replace members` also plans for one with a new host.
+    public String head() {
+        return (verb == Verb.REPLACE_MEMBER && !clause.isEmpty() ? Verb.REPLACE_MEMBERS : verb).head;
+    }
+
+    /// Reads what [#typed()] has printed, as the store has it.
+    public static BotCommand parse(String typed) {
+        return Stream.of(Verb.values())
+                .filter(verb -> verb != Verb.OTHER && (typed + " ").startsWith(verb.head + " "))
+                .findFirst()
+                .map(verb -> {
+                    var rest = typed.substring(verb.head.length()).strip().split(" " + verb.link + " ", 2);
+                    return new BotCommand(verb, rest[0], rest.length == 2 ? rest[1] : "");
+                })
+                .orElseGet(() -> of(Verb.OTHER, typed));
     }
 
     @Override

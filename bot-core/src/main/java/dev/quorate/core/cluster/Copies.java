@@ -148,6 +148,13 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return hasBegunBeside(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
     }
 
+    /// Returns that command as the remedy of a refusal.
+    public Remedy saving(Address host) {
+        return hasBegunBeside(host)
+                ? Remedy.diagnose(host)
+                : Remedy.ask("A recovery brings its data back.", remedy(host));
+    }
+
     /// Returns an earlier sighting of this cluster if its revision was higher, or its id a later one.
     public Optional<Sighting> lost() {
         return seen.before().filter(then -> !then.at().isAfter(seen.at())).filter(new OtherId(seen, cluster)::hasLost);

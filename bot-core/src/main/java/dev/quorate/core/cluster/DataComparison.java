@@ -67,22 +67,29 @@ public sealed interface DataComparison {
         }
 
         /// What a person can do about it, in whole sentences.
-        public String instead() {
+        public Remedy remedy() {
             var odd = odd();
             if (odd.isEmpty()) {
-                return "Do not remove or replace any member yet. " + BotCommand.DIAGNOSE
-                        + " shows what each has, and how to keep the data of one.";
+                return Remedy.unlessDiagnosed(
+                                BotCommand.DIAGNOSE + " shows what each has, and how to keep the data of one.")
+                        .withCaution("Do not remove or replace any member yet.");
             }
-            var cure = BotCommand.replace(odd.getFirst().address())
-                    + ": it gets the data of the majority, and its own is set aside.";
             return furthest()
                     .filter(most -> odd.contains(most.members().getFirst()))
-                    .map(most -> "First save what only " + most.where()
-                            + " has, because those writes may have been acknowledged: run `etcdctl snapshot save`"
-                            + " against its endpoint. To go on from its data, stop etcd there and ask "
-                            + BotCommand.recover(most.members().getFirst().address())
-                            + ". Replace it only if you know that the majority is right.")
-                    .orElse("Ask " + cure);
+                    .map(most -> Remedy.byHand("First save what only " + most.where()
+                                    + " has, because those writes may have been acknowledged: run `etcdctl"
+                                    + " snapshot save` against its endpoint. Replace it only if you know that"
+                                    + " the majority is right.")
+                            .then(
+                                    "To go on from its data, stop etcd there first.",
+                                    BotCommand.recover(most.members().getFirst().address())))
+                    .orElse(Remedy.ask(
+                            "Give it the data of the majority. Its own is set aside.",
+                            BotCommand.replace(odd.getFirst().address())));
+        }
+
+        public String instead() {
+            return remedy().inOneLine();
         }
 
         private static String where(List<Member> members) {

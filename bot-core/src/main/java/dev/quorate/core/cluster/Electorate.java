@@ -49,7 +49,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         if (awake.isPresent()) {
             return unsafe(
                     "etcd runs on " + awake.get() + " again, and would disturb a cluster of one.",
-                    "Ask `diagnose`, because that member's data may make the recovery needless.");
+                    Remedy.unlessDiagnosed(
+                            "Ask `diagnose`, because that member's data may make the recovery needless."));
         }
         var others = Copy.furthestFirst(
                 hosts().filter(host -> !host.equals(start.host()) && hasLog(host))
@@ -83,7 +84,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .flatMap(copy -> unsafe(
                         "The data on " + start.host() + " has gone back to " + own.words() + ". Its backup in "
                                 + copy.path() + " has revision " + copy.revision() + ".",
-                        "That puts the backup in its place. Then ask `diagnose`."));
+                        Remedy.byHand("That puts the backup in its place. Then ask `diagnose`.")));
     }
 
     /// Returns another host on which etcd is started as the same member.
@@ -169,7 +170,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         if (started.isPresent()) {
             return Optional.of(new StartVerdict.Unknown(
                     "etcd is started on " + started.get() + ", and I cannot read how far its data goes.",
-                    "Ask again. If that stays so, ask " + BotCommand.diagnose(started.get()) + "."));
+                    Remedy.unlessDiagnosed(
+                            "Ask again. If that stays so, ask " + BotCommand.diagnose(started.get()) + ".")));
         }
         var witnesses = read.stream()
                 .filter(voter -> !voter.forgot()
@@ -186,11 +188,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         forgetful.host() + " would vote with "
                                 + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
                                 + unread.getFirst() + " may hold the newest.",
-                        "Run `"
-                                + seen.unit(forgetful.host())
-                                        .map(HostView.UnitFacts::stopCommand)
-                                        .orElse("systemctl stop etcd")
-                                + "` on " + forgetful.host() + ", then ask " + BotCommand.start(start.host()) + "."));
+                        Remedy.byHand("Run `"
+                                        + seen.unit(forgetful.host())
+                                                .map(HostView.UnitFacts::stopCommand)
+                                                .orElse("systemctl stop etcd")
+                                        + "` on " + forgetful.host() + ".")
+                                .then("Then start etcd on " + start.host() + ".", BotCommand.start(start.host()))));
     }
 
     /// Members that began empty may have written more since than this host ever had.
@@ -217,7 +220,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 ? unsafe(
                         "The data of all started members was created after the last write on " + own.host()
                                 + ". They may have begun empty.",
-                        "Keep etcd stopped on " + own.host() + ", delete nothing, and ask `diagnose`.")
+                        Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
                 : Optional.empty();
     }
 
@@ -232,7 +235,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .flatMap(then -> unsafe(
                         "The cluster had revision " + then.revision()
                                 + ". A start would give a majority to members that have less.",
-                        "Bring back the member with the newest data first. `diagnose` shows what each has."));
+                        Remedy.byHand(
+                                "Bring back the member with the newest data first. `diagnose` shows what each has.")));
     }
 
     /// A host out of sight may run an empty member. That matters while no visible voter has the furthest data.
@@ -253,13 +257,14 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .findFirst()
                 .flatMap(further -> unsafe(
                         further.words() + ", but " + own.words() + doubt,
-                        "Ask " + BotCommand.start(further.host()) + " first, and then " + BotCommand.start(own.host())
-                                + "."))
+                        Remedy.ask("Start " + further.host() + " first.", BotCommand.start(further.host()))
+                                .then("Then start " + own.host() + ".", BotCommand.start(own.host()))))
                 .or(() -> seen.before()
                         .filter(then -> isMissed.test(Copy.of(then, seen.lineage())))
                         .flatMap(then -> unsafe(
                                 "The cluster had revision " + then.revision() + ", but " + own.words() + doubt,
-                                "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`.")));
+                                Remedy.byHand(
+                                        "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`."))));
     }
 
     /// Whether the host's endpoint neither answers nor refuses the connection.

@@ -44,10 +44,14 @@ public final class Guard {
         }
     }
 
-    /// A change refused. `why` and `instead` are whole sentences.
-    public record Objection(Reason reason, String why, String instead) {
+    /// A change refused. `why` is whole sentences.
+    public record Objection(Reason reason, String why, Remedy remedy) {
+        public Objection(Reason reason, String why, String instead) {
+            this(reason, why, Remedy.byHand(instead));
+        }
+
         public Objection(Reason reason, String why) {
-            this(reason, why, "Ask `diagnose` what is wrong, and repair that. Then ask again.");
+            this(reason, why, Remedy.unlessDiagnosed("Ask `diagnose` what is wrong, and repair that. Then ask again."));
         }
 
         /// For runbooks that name a reason by its code. New ones name the reason.
@@ -60,6 +64,10 @@ public final class Guard {
         @Deprecated
         public Objection(String guard, String why) {
             this(Reason.of(guard), why);
+        }
+
+        public String instead() {
+            return remedy.inOneLine();
         }
 
         /// The code of the reason, for runbooks that compare it. New ones use the reason. Never show it to people.
@@ -98,7 +106,7 @@ public final class Guard {
                         Reason.NO_QUORUM,
                         "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
                                 + (silent.size() == 1 ? " does" : " do") + " not answer me.",
-                        "Stop nothing. Check the way from my host to their client ports, then ask again."));
+                        Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
     }
 
     private static Optional<Objection> quorum(Change.Guarded change, ClusterHealth.Clear now) {
@@ -181,7 +189,7 @@ public final class Guard {
                                         ? "the whole cluster"
                                         : "member " + alarm.member().hex()) + ".",
                         alarm.kind() == Alarm.Kind.NOSPACE
-                                ? "Ask " + BotCommand.FREE_SPACE + " first. Then ask again."
+                                ? Remedy.ask(BotCommand.FREE_SPACE).thenAskAgain()
                                 : whoIsRight(now)));
     }
 
@@ -194,17 +202,21 @@ public final class Guard {
         };
     }
 
-    private static String whoIsRight(ClusterHealth.Clear now) {
+    private static Remedy whoIsRight(ClusterHealth.Clear now) {
         if (now.agreeing().isEmpty()) {
-            return "I see no majority with the same data, so I cannot tell which member is right. Do not change the"
-                    + " members yet. Save a snapshot of each with `etcdctl snapshot save`, and compare their keys.";
+            return Remedy.byHand(
+                    "I see no majority with the same data, so I cannot tell which member is right. Do not change the"
+                            + " members yet. Save a snapshot of each with `etcdctl snapshot save`, and compare their"
+                            + " keys.");
         }
         return now.voters().stream()
                 .filter(member -> now.isOutsideMajority(member.id()))
                 .findFirst()
-                .map(odd -> odd.where() + " is not part of the majority that holds the same data. Ask "
-                        + BotCommand.replace(odd.address()) + ", then ask again.")
-                .orElse("All voters hold the same data now. Run `etcdctl alarm disarm`, then ask again.");
+                .map(odd -> Remedy.ask(
+                                odd.where() + " is not part of the majority that holds the same data.",
+                                BotCommand.replace(odd.address()))
+                        .thenAskAgain())
+                .orElse(Remedy.beforeAskingAgain("All voters hold the same data now. Run `etcdctl alarm disarm`."));
     }
 
     /// A full database blocks adding a member, but not removing one. With corrupt data, no member can be trusted.
@@ -262,8 +274,9 @@ public final class Guard {
                         takeOut(member)));
     }
 
-    private static String takeOut(Member member) {
-        return "If nobody is adding it right now, ask " + BotCommand.remove(member.id()) + ". Then ask again.";
+    private static Remedy takeOut(Member member) {
+        return Remedy.ask("If nobody is adding it right now, remove it.", BotCommand.remove(member.id()))
+                .thenAskAgain();
     }
 
     private static Optional<Objection> secondAdd(Change.Guarded change, ClusterHealth.Clear now) {
@@ -305,7 +318,8 @@ public final class Guard {
                                         .map(Version::toString)
                                         .collect(Collectors.joining(" and "))
                                 + ": an upgrade is under way.",
-                        "Finish the upgrade or roll it back, then ask again. `health` shows each member's version."))
+                        Remedy.beforeAskingAgain(
+                                "Finish the upgrade or roll it back. `health` shows each member's version.")))
                 : Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.time.Instant;
 import java.util.Set;
+
 /// A plan of the bot's own that waits for votes or is under way.
 ///
 /// - `plan`: the digest as people type it
@@ -9,7 +10,7 @@ import java.util.Set;
 /// - `hosts`: those that it has changed so far
 /// - `abort`: what `abort` would do, in whole sentences
 /// - `started`: those of the hosts on which it has started etcd, and expects it to run
-
+/// - `failure`: why it has halted, which may quote a host; empty if it has not
 public record OpenRun(
         String plan,
         String title,
@@ -18,7 +19,8 @@ public record OpenRun(
         Instant since,
         Set<Address> hosts,
         String abort,
-        Set<Address> started) {
+        Set<Address> started,
+        String failure) {
 
     public enum State {
         WAITING,
@@ -41,6 +43,18 @@ public record OpenRun(
     public OpenRun(
             String plan, String title, State state, String where, Instant since, Set<Address> hosts, String abort) {
         this(plan, title, state, where, since, hosts, abort, Set.of());
+    }
+
+    public OpenRun(
+            String plan,
+            String title,
+            State state,
+            String where,
+            Instant since,
+            Set<Address> hosts,
+            String abort,
+            Set<Address> started) {
+        this(plan, title, state, where, since, hosts, abort, started, "");
     }
 
     public boolean isUnderWay() {

@@ -40,8 +40,9 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     public Optional<Danger> danger() {
         return switch (verdict()) {
             case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
-            case StartVerdict.Unsafe(_, var why, var instead) -> Optional.of(new Danger(why, instead, true));
-            case StartVerdict.Unknown(var why, var instead) -> Optional.of(new Danger(why, instead, false));
+            case StartVerdict.Unsafe(_, var why, var remedy) ->
+                Optional.of(new Danger(why, remedy.inOneLine(), true));
+            case StartVerdict.Unknown(var why, var remedy) -> Optional.of(new Danger(why, remedy.inOneLine(), false));
         };
     }
 
@@ -134,7 +135,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 : Optional.of(new StartVerdict.Unknown(
                         "The cluster has no quorum, and I cannot see that all running members expect " + host()
                                 + " as a new member. It could take the place of an earlier voter, without its data.",
-                        "Bring back the quorum first. Ask `diagnose`."));
+                        Remedy.unlessDiagnosed("Bring back the quorum first. Ask `diagnose`.")));
     }
 
     private boolean answers(Address host) {
@@ -152,20 +153,20 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return unsafe(
                     "The data on " + host() + " belongs to cluster " + log.cluster() + ", not to "
                             + start.cluster().get() + ".",
-                    "Keep etcd stopped there, delete nothing, and ask " + BotCommand.diagnose(host()) + ".");
+                    Remedy.diagnose(host()).withCaution("Keep etcd stopped there, and delete nothing."));
         }
         if (start.kind() != Kind.ALONE && isRemoved(log)) {
             return unsafe(
                     "The data on " + host() + " belongs to member " + log.member()
                             + ", which is not in the member list.",
-                    "A removed member cannot return. Keep etcd stopped there, and ask " + BotCommand.diagnose(host())
-                            + ".");
+                    Remedy.diagnose(host()).withCaution("A removed member cannot return. Keep etcd stopped there."));
         }
         return new Electorate(seen, start, log.cluster())
                 .startedWith(log)
                 .flatMap(other -> unsafe(
                         host() + " and " + other + " both hold the data of member " + log.member() + ".",
-                        "One of them has the wrong disk or a copy. Keep etcd stopped on " + host() + "."));
+                        Remedy.byHand(
+                                "One of them has the wrong disk or a copy. Keep etcd stopped on " + host() + ".")));
     }
 
     private Optional<StartVerdict> readable(DataDirectory data) {
@@ -193,7 +194,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case ClusterHealth.Clear health -> besideQuorum(new Copies(seen, health));
             case ClusterHealth.NoQuorum _ -> new Electorate(seen, start, log.cluster()).againstElection();
             case ClusterHealth.Blind _ ->
-                Optional.of(new StartVerdict.Unknown("The members do not agree on one cluster.", "Ask `diagnose`."));
+                Optional.of(new StartVerdict.Unknown("The members do not agree on one cluster.", Remedy.diagnose()));
         };
     }
 
@@ -203,12 +204,13 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case Copies.Further _, Copies.Apart _ ->
                 unsafe(
                         "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".",
-                        "Keep etcd stopped on " + host() + ", and ask " + copies.remedy(host()) + ".");
+                        copies.saving(host()).withCaution("Keep etcd stopped on " + host() + "."));
             case Copies.Unsure _ ->
                 unsafe(
                         "I cannot tell whether the cluster has all data of " + host()
                                 + ": it has compacted that revision.",
-                        "Keep etcd stopped there. " + BotCommand.diagnose(host()) + " says how to find out.");
+                        Remedy.unlessDiagnosed(BotCommand.diagnose(host()) + " says how to find out.")
+                                .withCaution("Keep etcd stopped there."));
             case Copies.Ruined _, Copies.Unread _ -> unread();
         };
     }
@@ -217,18 +219,31 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         return Membership.without(start.givenUp(), seen).lacks(log.member(), Copy.on(host(), seen));
     }
 
-    private Address host() {
+    public Address host() {
         return start.host();
+    }
+
+    /// @deprecated Use [StartRequest#cluster()], which is empty if the cluster is not known.
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public ClusterId cluster() {
+        return start.cluster().orElseThrow();
+    }
+
+    /// @deprecated Use [StartRequest#voters()].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public int voters() {
+        return start.voters();
     }
 
     private Optional<StartVerdict> forgetful(String why) {
         return unsafe(
                 why + " The member would vote without knowing what it has acknowledged.",
-                "Keep etcd stopped there, and ask "
-                        + (seen.health() instanceof ClusterHealth.Clear
-                                ? BotCommand.replace(host())
-                                : BotCommand.DIAGNOSE)
-                        + ".");
+                (seen.health() instanceof ClusterHealth.Clear
+                                ? Remedy.ask(BotCommand.replace(host()))
+                                : Remedy.diagnose())
+                        .withCaution("Keep etcd stopped there."));
     }
 
     private Optional<StartVerdict> unread() {
@@ -238,14 +253,14 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     static Optional<StartVerdict> unread(Address host) {
         return Optional.of(new StartVerdict.Unknown(
                 "I cannot read how far the data on " + host + " goes.",
-                "Ask again. If that stays so, ask " + BotCommand.diagnose(host) + "."));
+                Remedy.unlessDiagnosed("Ask again. If that stays so, ask " + BotCommand.diagnose(host) + ".")));
     }
 
     static Optional<StartVerdict> recoverFrom(Address source, Address stopped, String why) {
-        return unsafe(why, "Keep etcd stopped on " + stopped + ", and ask " + BotCommand.recover(source) + ".");
+        return unsafe(why, Remedy.ask(BotCommand.recover(source)).withCaution("Keep etcd stopped on " + stopped + "."));
     }
 
-    static Optional<StartVerdict> unsafe(String why, String instead) {
-        return Optional.of(new StartVerdict.Unsafe(StartVerdict.Reason.DATA, why, instead));
+    static Optional<StartVerdict> unsafe(String why, Remedy remedy) {
+        return Optional.of(new StartVerdict.Unsafe(StartVerdict.Reason.DATA, why, remedy));
     }
 }

@@ -19,10 +19,26 @@ public sealed interface StartVerdict {
     }
 
     /// etcd must stay stopped until something is put right.
-    record Unsafe(Reason reason, String why, String instead) implements StartVerdict {}
+    record Unsafe(Reason reason, String why, Remedy remedy) implements StartVerdict {
+        public Unsafe(Reason reason, String why, String instead) {
+            this(reason, why, Remedy.byHand(instead));
+        }
+
+        public String instead() {
+            return remedy.inOneLine();
+        }
+    }
 
     /// A fact is missing, which another look may bring. etcd must stay stopped until then.
-    record Unknown(String why, String instead) implements StartVerdict {}
+    record Unknown(String why, Remedy remedy) implements StartVerdict {
+        public Unknown(String why, String instead) {
+            this(why, Remedy.byHand(instead));
+        }
+
+        public String instead() {
+            return remedy.inOneLine();
+        }
+    }
 
     enum Reason {
         /// The start could lose writes, there or on another host.

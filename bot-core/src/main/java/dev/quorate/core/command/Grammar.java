@@ -1,6 +1,7 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
@@ -281,6 +282,26 @@ public final class Grammar {
         words.addAll(more.subList(named, more.size()));
         var whole = String.join(" ", words).replace('`', '\'');
         return ParsedCommand.NotUnderstood.of("A reason goes after `because`.", "Say `" + whole + "`.", List.of(whole));
+    }
+
+    /// Returns the slots of a command that the bot advises: its object fills the first, and its clause the second.
+    public static Map<String, Ask.Argument> slots(Phrase phrase, BotCommand command) {
+        var values = Stream.of(command.object(), command.clause())
+                .filter(value -> !value.isEmpty())
+                .iterator();
+        var slots = new HashMap<String, Ask.Argument>();
+        for (var part : phrase.parts()) {
+            if ((part instanceof Phrase.Clause clause ? clause.slot() : part)
+                            instanceof Phrase.Slot(var name, var kind, _)
+                    && values.hasNext()) {
+                slots.put(
+                        name,
+                        kind == Phrase.Kind.MEMBERS
+                                ? members(List.of(values.next().split(",", -1)))
+                                : argument(kind, values.next()));
+            }
+        }
+        return slots;
     }
 
     private static Ask.Argument argument(Phrase.Kind kind, String word) {

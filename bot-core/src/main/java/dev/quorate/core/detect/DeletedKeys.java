@@ -103,7 +103,8 @@ final class DeletedKeys implements Detector {
                                     : ", including " + missed + (missed == 1 ? " revision" : " revisions")
                                             + " from before the deletion.")
                             + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has."),
-                    BotCommand.restore(snapshot));
+                    BotCommand.restore(snapshot),
+                    Cure.Turn.INSTEAD);
         });
     }
 }

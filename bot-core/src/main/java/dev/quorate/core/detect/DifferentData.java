@@ -66,27 +66,19 @@ final class DifferentData implements Detector {
                         .orElseGet(() -> different.groups().stream()
                                 .map(group -> Clue.read(seen.at(), group.words()))
                                 .toList()))
-                .meaning(
-                        clear.isCorrupt()
+                .meaning((clear.isCorrupt()
                                 ? "etcd has raised the alarm CORRUPT and refuses all requests."
                                 : "Clients get different answers from different members.")
-                .curedBy(split.map(sides -> SplitCluster.whichToKeep(sides, seen))
-                        .orElseGet(() -> cure(different)));
+                        + different
+                                .furthest()
+                                .filter(most -> odd.containsAll(most.members()))
+                                .map(most -> " " + most.where() + " has more.")
+                                .orElse(""))
+                .curedBy(split.map(sides -> List.of(SplitCluster.whichToKeep(sides, seen)))
+                        .orElseGet(() -> different.remedy().cures()));
     }
 
     /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
-    private static Cure cure(DataComparison.Different different) {
-        var odd = different.odd();
-        var hasMore = different
-                .furthest()
-                .filter(most -> odd.contains(most.members().getFirst()))
-                .isPresent();
-        return hasMore
-                ? new Cure.ByHand(different.furthest().orElseThrow().where() + " has more. " + different.instead())
-                : new Cure.Command(
-                        "Give it the data of the majority. Its own is set aside:",
-                        BotCommand.replace(odd.getFirst().address()));
-    }
 
     private static Finding alarm(ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
         var finding = ALARM.inCluster("etcd has raised the alarm CORRUPT.")

@@ -12,7 +12,6 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ public final class Findings {
                 .map(finding -> seen.health() instanceof ClusterHealth.NoQuorum && finding.matters()
                         ? finding.as(Severity.CRITICAL)
                         : finding)
-                .sorted(Comparator.comparingInt(Findings::rank).thenComparing(Finding::severity))
+                .sorted(AdviceOrder.comparator())
                 .toList();
     }
 
@@ -72,7 +71,7 @@ public final class Findings {
                         ? finding.withCures(byHand(finding.cures()))
                         : finding);
         return Stream.concat(found.stream(), snapshots)
-                .sorted(Comparator.comparing(finding -> !finding.matters()))
+                .sorted(AdviceOrder.comparator())
                 .toList();
     }
 
@@ -113,11 +112,6 @@ public final class Findings {
     public static boolean isPaused(ClusterState seen, List<Finding> findings) {
         return seen.health() instanceof ClusterHealth.NoQuorum
                 && 2 * defragmenting(findings).size() > seen.endpoints().size();
-    }
-
-    /// Whether nothing else should be done before this finding is dealt with.
-    public static boolean comesFirst(Finding finding) {
-        return rank(finding) <= 1;
     }
 
     /// Whether the finding says that the cluster itself has no quorum.
@@ -179,8 +173,7 @@ public final class Findings {
         return finding.subject() instanceof Subject.Host(var host)
                         && finding.matters()
                         && !finding.code().equals(DifferentData.DIFFERS)
-                        && finding.cures().size() == 1
-                        && finding.commands().contains(BotCommand.replace(host).typed())
+                        && finding.isCuredOnlyBy(BotCommand.replace(host))
                         && finding.layer() == Layer.DATA
                 ? Optional.of(host)
                 : Optional.empty();
@@ -206,31 +199,5 @@ public final class Findings {
 
     private static boolean forbidsReplacing(Finding finding) {
         return finding.code().equals(MissingData.AHEAD) || (finding.layer() == Layer.BOT && finding.matters());
-    }
-
-    /// The bot's own trouble comes first, since it makes all else doubtful. Next comes what puts data at stake.
-    private static int rank(Finding finding) {
-        if (!finding.matters()) {
-            return 6;
-        }
-        if (finding.layer() == Layer.BOT) {
-            return 0;
-        }
-        if (List.of(
-                        MissingData.AHEAD,
-                        MissingData.LOST,
-                        LostQuorum.LOST,
-                        LostQuorum.HOSTS_AWAY,
-                        LostQuorum.ALL_MOVED,
-                        SplitCluster.SPLIT,
-                        Unexplained.UNCLEAR)
-                .contains(finding.code())) {
-            return 1;
-        }
-        if (finding.code().equals(LostQuorum.WAITING)) {
-            return finding.cures().isEmpty() ? 5 : 3;
-        }
-        // A host may never come back, so what a plan can cure does not wait for it.
-        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE) ? 4 : 2;
     }
 }

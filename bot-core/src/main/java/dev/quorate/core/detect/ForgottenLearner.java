@@ -88,6 +88,6 @@ final class ForgottenLearner implements Detector {
                                 "Give it its vote. That makes "
                                         + (clear.healthyVoters().size() + 1) + " healthy voters:",
                                 BotCommand.promote(at))),
-                new Cure.Command("If nobody needs it, remove it instead:", remove));
+                new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
     }
 }

@@ -141,7 +141,8 @@ final class NeverStarted implements Detector {
                 .orElseThrow();
         return new Cure.Command(
                 "If it cannot be started, rebuild the cluster without it:",
-                BotCommand.recover(furthest.endpoint().address()));
+                BotCommand.recover(furthest.endpoint().address()),
+                Cure.Turn.INSTEAD);
     }
 
     private static Finding found(Code code, Member member, ClusterState seen) {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// A run of the bot's own has stopped half way, or is still at work.
-
 final class OwnRun implements Detector {
     static final Code HALTED = new Code(
             "own-run-halted",
@@ -82,6 +81,7 @@ final class OwnRun implements Detector {
         var hosts = run.hosts().stream().map(Address::value).sorted().toList();
         return HALTED.at(new Subject.Bot(), what + " at " + run.where() + ".")
                 .as(hosts.isEmpty() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(run.failure().isEmpty() ? List.of() : List.of(new Clue(run.since(), run.failure(), true)))
                 .shownBy(Clue.read(
                         run.since(),
                         hosts.isEmpty() ? "it has changed no host" : "it has changed " + String.join(", ", hosts)))

@@ -152,7 +152,10 @@ final class PeerScheme implements Detector {
                         unit.isPod()
                                 ? List.of()
                                 : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name())))
-                .curedBy(new Cure.ByHand("To switch later, take one member at a time while all are healthy. Change its"
-                        + " listen and advertise peer URLs, restart it, and ask " + BotCommand.fixPeerUrl(host) + "."));
+                .curedBy(new Cure.Command(
+                        "To switch later, take one member at a time while all are healthy. Change its listen and"
+                                + " advertise peer URLs, restart it, and correct the member list.",
+                        BotCommand.fixPeerUrl(host),
+                        Cure.Turn.AFTERWARDS));
     }
 }

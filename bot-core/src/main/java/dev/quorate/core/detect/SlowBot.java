@@ -55,6 +55,11 @@ public final class SlowBot implements Detector {
                         .curedBy(new Cure.ByHand(CURE)));
     }
 
+    /// Whether it is that note. An answer tells it last.
+    public static boolean isNote(Finding finding) {
+        return finding.code().equals(SLOW);
+    }
+
     /// Whether the bot was too slow for an endpoint or a host of this look.
     public static boolean hidesAny(ClusterState seen) {
         return Patient.all(seen).stream().anyMatch(SlowBot::isUnknown)

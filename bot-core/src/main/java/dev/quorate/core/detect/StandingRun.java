@@ -50,8 +50,7 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
         return run.state() != OpenRun.State.HALTED_AGAIN
                 && cause.subject() instanceof Subject.Host(var host)
                 && run.started().contains(host)
-                && cause.cures().size() == 1
-                && cause.commands().contains(BotCommand.start(host).typed());
+                && cause.isCuredOnlyBy(BotCommand.start(host));
     }
 
     private List<Cure> startingAgain(Finding cause) {
@@ -95,8 +94,8 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
                         .filter(unit -> unit.stopped() && !unit.forcesNewCluster())
                         .isPresent())
                 .flatMap(host -> StartGate.apartFromData(StartRequest.toRejoin(host, seen), seen)
-                                instanceof StartVerdict.Unsafe(_, var why, var instead)
-                        ? Stream.of(goingOn(List.of(new Cure.ByHand(why + " " + instead))))
+                                instanceof StartVerdict.Unsafe unsafe
+                        ? Stream.of(goingOn(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))))
                         : Stream.empty())
                 .findFirst();
     }

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
@@ -41,8 +41,7 @@ public final class StartGate {
                 .findFirst()
                 .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> on(start, host, unit)))
                 .orElseGet(() -> new StartVerdict.Unknown(
-                        "I cannot read the settings of etcd on " + start.host() + ".",
-                        "Ask " + BotCommand.diagnose(start.host()) + "."));
+                        "I cannot read the settings of etcd on " + start.host() + ".", Remedy.diagnose(start.host())));
     }
 
     private static StartVerdict on(StartRequest start, ExaminedHost host, UnitFacts unit) {

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
-
 final class StoppedUnit implements HostCause {
     private static final Pattern STOPPED = Pattern.compile("^Stopp(ed|ing) ");
     private static final Pattern LIMIT = Pattern.compile("[Ss]tart request repeated too quickly");
@@ -101,12 +100,13 @@ final class StoppedUnit implements HostCause {
             case StartVerdict.Final last ->
                 finding.meaning(intact + " " + last.why() + " " + last.instead())
                         .curedBy(start);
-            case StartVerdict.Unsafe(var reason, var why, var instead) ->
+            case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                 switch (reason) {
                     case DATA -> finding.meaning(why + " Keep etcd stopped there.");
                     case SETTINGS ->
                         finding.meaning(intact + " " + why)
-                                .curedBy(new Cure.ByHand(instead), cures.start("Then start etcd."));
+                                .curedBy(remedy.cures())
+                                .curedBy(cures.start("Then start etcd."));
                 };
         };
     }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Split;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -53,7 +54,7 @@ final class AnotherCluster {
                 .map(host -> no(
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                        "Keep etcd stopped there, and ask " + BotCommand.recover(host) + "."))
+                        Remedy.ask(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
                 .orElseGet(() -> answersAs(seen, health.id()));
     }
 
@@ -85,11 +86,11 @@ final class AnotherCluster {
         return no(
                 seen,
                 why,
-                "Find out whose data that is. If somebody restored this cluster by hand, write"
-                        + " `cluster-id: " + found
-                        + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is another"
-                        + " cluster's, stop etcd there, rename its `member` directory, keep"
-                        + " it, and ask again.");
+                Remedy.beforeAskingAgain(
+                        "Find out whose data that is. If somebody restored this cluster by hand, write `cluster-id: "
+                                + found
+                                + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is"
+                                + " another cluster's, stop etcd there, rename its `member` directory, and keep it."));
     }
 
     /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is stopped.
@@ -136,6 +137,10 @@ final class AnotherCluster {
     }
 
     private static Refusal no(ClusterState seen, String why, String instead) {
-        return new Refusal("I planned nothing for " + seen.name() + ".", why, instead);
+        return no(seen, why, Remedy.byHand(instead));
+    }
+
+    private static Refusal no(ClusterState seen, String why, Remedy remedy) {
+        return new Refusal("I planned nothing for " + seen.name() + ".", why, remedy);
     }
 }

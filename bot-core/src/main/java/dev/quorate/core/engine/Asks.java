@@ -7,19 +7,14 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.ProvenRestore;
-import dev.quorate.core.observe.AsideCopies;
-import dev.quorate.core.observe.DatabaseLook;
-import dev.quorate.core.observe.Hashes;
-import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.observe.RestoreTools;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -32,7 +27,6 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,7 +81,11 @@ final class Asks {
             tell(incoming, refusal);
             return;
         }
-        var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue, look(queue, wanted));
+        var attempt = plan(
+                wanted,
+                person.map(Person::name).orElse("nobody"),
+                queue,
+                facts(queue).look(planning.runbook(wanted)));
         var denials = new EarlierDenials(ledger, parts.clock());
         switch (supplied.on(attempt.planned())) {
             case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
@@ -116,18 +114,14 @@ final class Asks {
         return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
     }
 
-    /// Hashes come later, and only where they can help.
-    private ClusterState look(RunQueue queue, ParsedCommand.Wanted wanted) throws InterruptedException {
-        var details = EnumSet.of(Detail.ALL_STORED_DATA, Detail.CAUSES);
-        details.addAll(planning.runbook(wanted).details());
-        details.remove(Detail.HASHES);
-        return new Observer(queue.cluster(), parts.clock()).look(details);
+    private PlanningFacts facts(RunQueue queue) {
+        return new PlanningFacts(queue.cluster(), parts.clock());
     }
 
     private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
 
         var seen = OpenRuns.in(look, ledger);
-        var advisor = new Advisor(planning.of(queue.cluster().inventory()), seen);
+        var advisor = new Advisor(planning.of(facts(queue), PlanningFacts.Effort.LIGHT), seen);
         var advice = advisor.advice();
         var findings = advice.findings().stream()
                 .filter(Finding::matters)
@@ -164,18 +158,18 @@ final class Asks {
                 new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
                 wanted.reason(),
                 asker);
-        var hashed = new Hashes(queue.cluster(), parts.clock())
-                .before(
-                        runbook,
-                        new AsideCopies(queue.cluster().hosts())
-                                .in(new DatabaseLook(queue.cluster()).before(runbook, remembered)));
+        var hashed = facts(queue).completed(runbook, remembered);
         var planned = AnotherCluster.unlessForAnother(
                 new RestoreTools(queue.cluster().hosts()).plan(look -> runbook.plan(ask, look), hashed), remembered);
         var tried = planned instanceof Plan plan
                 ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
                         .of(plan, 1, seen)
                         .decide(new ProvenRestore(seen)
-                                .on(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan)))
+                                .on(new PlanCauses(
+                                                runbook,
+                                                hashed,
+                                                planning.of(queue.cluster().inventory()))
+                                        .on(plan)))
                 : planned;
         return new Attempt(
                 tried instanceof Plan plan && !wanted.preview()

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.RunWish;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -33,10 +34,10 @@ record EarlierDenials(Ledger ledger, Clock clock) {
                 .flatMap(run -> Stream.concat(
                         Vote.denial(run.votes()).map(EarlierDenials::words).stream(),
                         run.request().plan().denials().stream()));
-        return plan.remarking(Stream.concat(recent(plan), named)
+        return plan.noting(Stream.concat(recent(plan), named)
                 .distinct()
                 .limit(MOST_SHOWN)
-                .map(Plan.DENIED::concat)
+                .map(denial -> Remark.of(Remark.Kind.DENIED, denial))
                 .toList());
     }
 

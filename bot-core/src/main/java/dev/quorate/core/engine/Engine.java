@@ -93,7 +93,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         throttle = new Throttle(parts.rateLimit(), parts.people(), clock);
         deliveries = new Deliveries(parts.store().inbox(), notifier, clock);
         var approverCheck = new ApproverCheck(parts.people(), notifier);
-        var queues = queues(parts, approverCheck);
+        var planning = new Planning(parts.runbooks());
+        var queues = queues(parts, approverCheck, planning);
         rooms = new Rooms(queues);
         completion = new Completion(grammar, rooms, ledger);
         var expiry = new PlanExpiry(clock);
@@ -109,7 +110,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 ledger);
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);
-        var planning = new Planning(parts.runbooks());
+
         watch = new Watch(
                 rooms.queues().stream().map(RunQueue::cluster).toList(),
                 watching,
@@ -142,12 +143,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
         recovery = new Recovery(rooms, ledger, votes, parts.policy(), expiry, clock);
     }
 
-    private Map<ClusterName, RunQueue> queues(Parts parts, ApproverCheck approverCheck) {
+    private Map<ClusterName, RunQueue> queues(Parts parts, ApproverCheck approverCheck, Planning planning) {
         var queues = new LinkedHashMap<ClusterName, RunQueue>();
         parts.clusters()
                 .forEach(cluster -> queues.put(
                         cluster.inventory().name(),
-                        new RunQueue(cluster, ledger, approverCheck, parts.store(), clock, goingDown::get)));
+                        new RunQueue(cluster, ledger, approverCheck, parts.store(), planning, clock, goingDown::get)));
         return queues;
     }
 

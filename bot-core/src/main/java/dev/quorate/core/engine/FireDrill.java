@@ -135,8 +135,12 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {
                 case Plan _ -> results.next();
-                case Refusal(_, var why, var instead) ->
-                    new Readiness(List.of(new Readiness.Obstacle(why, instead)), List.of(), List.of());
+                case Refusal refusal ->
+                    new Readiness(
+                            List.of(new Readiness.Obstacle(
+                                    refusal.why(), refusal.remedy().inOneLine())),
+                            List.of(),
+                            List.of());
             };
             cases.add(new Case(all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
         }

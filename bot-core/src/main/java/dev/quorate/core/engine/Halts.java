@@ -1,6 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -15,9 +14,6 @@ import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.LogQuote;
 import dev.quorate.core.notice.Sentences;
-import dev.quorate.core.observe.DetailedLook;
-import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
@@ -27,14 +23,13 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
 /// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
 /// an undo.
-record Halts(RunId run, Ledger ledger, DetailedLook closer) {
+record Halts(RunId run, Ledger ledger, HaltDiagnosis diagnosis) {
     private static final int MOST_FINDINGS = 2;
 
     /// How the record shows that a run has taken itself back.
@@ -152,8 +147,8 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left
     /// out if it is the order that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
-        var examined = OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress, retryCanWork, ledger);
-        var advice = new Advisor(Planner.NONE, examined).advice();
+        var halting = OpenRuns.halting(progress, retryCanWork, ledger);
+        var advice = diagnosis.of(seen, halting);
         var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isOwnRun(finding)
@@ -165,12 +160,13 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
-        var retry =
-                examined.exam().underWay().map(open -> BotCommand.retry(open).typed());
+
         var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
                 && (!retryCanWork
                         || (causes.isEmpty()
-                                && advice.commands().stream().findFirst().equals(retry)));
+                                && advice.next().stream()
+                                        .limit(1)
+                                        .anyMatch(cure -> cure.asks(BotCommand.retry(halting)))));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
-
 final class Inquiries {
 
     private final Parts parts;
@@ -61,7 +61,7 @@ final class Inquiries {
     private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
         var question = inquiry.question();
         var seen = checkups.at(cluster, question.details());
-        var planner = planning.of(cluster.inventory());
+        var planner = planning.of(new PlanningFacts(cluster, parts.clock()), question);
         if (question instanceof RecoverySource source) {
             var advice = new Advisor(planner, seen).advice();
             var findings = advice.findings().stream()

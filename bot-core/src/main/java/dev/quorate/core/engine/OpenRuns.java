@@ -8,12 +8,13 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
-
 final class OpenRuns {
     private OpenRuns() {}
 
@@ -23,16 +24,16 @@ final class OpenRuns {
 
     static List<OpenRun> of(ClusterName cluster, Ledger ledger) {
         return ledger.open(cluster).stream()
-                .map(run -> of(run, state(run, ledger)))
+                .map(run -> of(run, state(run, ledger), failure(run, ledger)))
                 .toList();
     }
 
     /// For a run that is about to halt.
-    static ClusterState halting(ClusterState seen, Progress run, boolean retryCanWork, Ledger ledger) {
-        return seen.with(seen.exam().beside(List.of(of(run, halted(run, retryCanWork, ledger)))));
+    static OpenRun halting(Progress run, boolean retryCanWork, Ledger ledger) {
+        return of(run, halted(run, retryCanWork, ledger), "");
     }
 
-    private static OpenRun of(Progress run, OpenRun.State state) {
+    private static OpenRun of(Progress run, OpenRun.State state, String failure) {
         var plan = run.request().plan();
         var hosts = plan.steps().stream()
                 .limit(run.begun())
@@ -47,7 +48,20 @@ final class OpenRuns {
                 run.updated(),
                 hosts,
                 run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip(),
-                Set.copyOf(run.started().keySet()));
+                Set.copyOf(run.started().keySet()),
+                failure);
+    }
+
+    /// A halt has its cause in its first line.
+    private static String failure(Progress run, Ledger ledger) {
+        return run.state() != RunState.NEEDS_PERSON
+                ? ""
+                : ledger.journal().entries(run.run()).reversed().stream()
+                        .flatMap(entry -> entry.event() instanceof RunEvent.NeedsPerson(var why, _)
+                                ? why.lines()
+                                : Stream.empty())
+                        .findFirst()
+                        .orElse("");
     }
 
     private static OpenRun.State state(Progress run, Ledger ledger) {

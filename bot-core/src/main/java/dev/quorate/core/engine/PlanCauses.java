@@ -1,12 +1,17 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.question.NamedHost;
@@ -15,19 +20,24 @@ import java.util.Optional;
 
 /// Puts on a plan's card why it is needed, or which milder cure fits. A person may ask for any plan; whoever approves
 /// it should know what the bot would have advised.
-record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
-
+record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
     Plan on(Plan plan) {
-        var concerned = findings.stream()
+        var concerned = Findings.in(seen).stream()
                 .filter(finding -> finding.matters() && concerns(finding, plan))
                 .toList();
-        var needing = concerned.stream().filter(this::advisesIt).findFirst();
-        if (needing.isPresent()) {
-            return plan.remarking(List.of(Plan.CAUSE + needing.get().summary()));
+        var remark = needing(concerned);
+        if (remark.isEmpty() && plan.risk().compareTo(Risk.DESTRUCTIVE) >= 0 && !concerned.isEmpty()) {
+            var checked = new Advisor(planner, seen).on(concerned).findings();
+            remark = needing(checked).or(() -> Optional.of(instead(checked.getFirst())));
         }
-        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 || concerned.isEmpty()
-                ? plan
-                : plan.remarking(List.of(instead(concerned)));
+        return plan.noting(remark.stream().toList());
+    }
+
+    private Optional<Remark> needing(List<Finding> findings) {
+        return findings.stream()
+                .filter(this::advisesIt)
+                .findFirst()
+                .map(finding -> Remark.of(Remark.Kind.CAUSE, finding.summary()));
     }
 
     private boolean concerns(Finding finding, Plan plan) {
@@ -41,18 +51,23 @@ record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
 
     private boolean advisesIt(Finding finding) {
         return !finding.cures().isEmpty()
-                && mildest(finding).commands().stream()
-                        .anyMatch(command -> command.startsWith(runbook.phrase().head()));
+                && mildest(finding).cures().stream()
+                        .anyMatch(cure -> cure instanceof Cure.Command command && isAsked(command.request()));
     }
 
-    private static String instead(List<Finding> concerned) {
-        var first = concerned.getFirst();
+    /// A member that is to be replaced with others may be replaced alone.
+    private boolean isAsked(BotCommand advised) {
+        return advised.head().startsWith(runbook.phrase().head());
+    }
+
+    private static Remark instead(Finding first) {
         if (first.layer() == Layer.UNKNOWN) {
-            return Plan.MILDER + "find the cause first. " + first.summary() + " This plan may not help.";
+            return Remark.of(
+                    Remark.Kind.MILDER, "find the cause first. " + first.summary() + " This plan may not help.");
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
-                ? Plan.CAUSE + first.summary()
-                : Plan.MILDER + first.summary() + " " + FindingText.firstCure(mildest(first));
+                ? Remark.of(Remark.Kind.CAUSE, first.summary())
+                : Remark.of(Remark.Kind.MILDER, first.summary() + " " + FindingText.firstCure(mildest(first)));
     }
 
     /// Whoever asks for the plan has answered the question with no, so the other answer is the milder one.

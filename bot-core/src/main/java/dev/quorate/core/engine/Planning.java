@@ -4,11 +4,11 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.command.Grammar;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.SlowBot;
-import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Planned;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
@@ -16,44 +16,32 @@ import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// What is decided about an ask from a look alone, for a person's ask and for the advisor's alike.
 public final class Planning {
-    private static final Logger LOG = LoggerFactory.getLogger(Planning.class);
 
     private final List<Runbook> runbooks;
-    private final Grammar grammar;
 
     public Planning(List<Runbook> runbooks) {
         this.runbooks = List.copyOf(runbooks);
-        grammar = new Grammar(runbooks);
     }
 
-    /// Returns the planner for advice about this cluster.
+    /// Returns a planner for advice that reads nothing. The watch uses it, so that no read delays a call.
     public Planner of(Inventory cluster) {
-        return (command, seen) -> grammar.parse(command) instanceof ParsedCommand.Wanted wanted
-                ? foreseen(wanted, cluster, seen)
-                : Optional.empty();
+        return new AdvicePlanner(runbooks, cluster, Optional.empty());
     }
 
-    /// Without a login, a runbook answers with the commands to type. That is its plan, although it comes as a refusal.
-    private Optional<Planned> foreseen(ParsedCommand.Wanted wanted, Inventory cluster, ClusterState seen) {
-        var runbook = runbook(wanted);
-        var objection = objection(runbook, cluster, seen);
-        if (objection.isPresent()
-                || (runbook.touchesMembers() && seen.hosts().stream().allMatch(Planning::hasNoLogin))) {
-            return objection.map(refusal -> refusal);
-        }
-        var ask = new Ask(wanted.runbook(), seen.name(), wanted.slots(), Optional.empty(), "nobody");
-        try {
-            return Optional.of(AnotherCluster.unlessForAnother(runbook.plan(ask, seen), seen));
-        } catch (RuntimeException e) {
-            // A bug in one runbook must not take the diagnosis with it.
-            LOG.error("a bug while planning advice", e);
-            return Optional.empty();
-        }
+    /// Returns a planner for the advice in one answer. It reads the facts that a runbook asks for.
+    public Planner of(PlanningFacts facts, PlanningFacts.Effort effort) {
+        return new AdvicePlanner(
+                runbooks,
+                facts.cluster().inventory(),
+                Optional.of((runbook, seen) -> facts.forAdvice(runbook, seen, effort)));
+    }
+
+    /// A question that takes its time for a second sample also takes it for its advice.
+    public Planner of(PlanningFacts facts, Question question) {
+        return of(facts, question.samplesTwice() ? PlanningFacts.Effort.FULL : PlanningFacts.Effort.LIGHT);
     }
 
     static boolean hasNoLogin(HostView host) {
@@ -74,7 +62,7 @@ public final class Planning {
                 .or(() -> Optional.of(new Refusal(
                                 "I planned nothing for " + seen.name() + ".",
                                 "My machine is too slow for me to tell how all members are.",
-                                SlowBot.CURE + " Then ask again."))
+                                Remedy.beforeAskingAgain(SlowBot.CURE)))
                         .filter(_ -> runbook.touchesMembers() && SlowBot.hidesAny(seen)))
                 .or(() -> manager(cluster, seen)
                         .filter(_ -> runbook.touchesMembers())

@@ -33,6 +33,7 @@ final class RunQueue {
     private final Ledger ledger;
     private final ApproverCheck approverCheck;
     private final Store store;
+    private final Planning planning;
     private final Clock clock;
     private final BooleanSupplier goingDown;
     private volatile Optional<Thread> runnerThread = Optional.empty();
@@ -44,6 +45,7 @@ final class RunQueue {
             Ledger ledger,
             ApproverCheck approverCheck,
             Store store,
+            Planning planning,
             Clock clock,
             BooleanSupplier goingDown) {
         seen = new LastSeen(cluster.etcd());
@@ -51,6 +53,7 @@ final class RunQueue {
         this.ledger = ledger;
         this.approverCheck = approverCheck;
         this.store = store;
+        this.planning = planning;
         this.clock = clock;
         this.goingDown = goingDown;
         this.begun = clock.elapsed();
@@ -148,7 +151,7 @@ final class RunQueue {
 
     /// Runs the plan in a thread of its own.
     synchronized void execute(Permit permit, RunId run) {
-        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, clock, goingDown);
+        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, planning, clock, goingDown);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
             cluster.names().hold(planned);

@@ -49,6 +49,7 @@ final class Runner {
             Ledger ledger,
             ApproverCheck approverCheck,
             Store store,
+            Planning planning,
             Clock clock,
             BooleanSupplier goingDown) {
         this.permit = permit;
@@ -58,8 +59,14 @@ final class Runner {
         this.cluster = cluster;
         this.clock = clock;
         this.goingDown = goingDown;
-        this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
-        this.steps = new StepRunner(permit.plan(), run, cluster, ledger, store, clock, goingDown);
+        this.halts = new Halts(
+                run,
+                ledger,
+                new HaltDiagnosis(
+                        new DetailedLook(cluster, clock),
+                        new FurthestSeen(store.sightings(), ledger.lineages()),
+                        planning));
+        this.steps = new StepRunner(permit.plan(), run, cluster, ledger, store, halts, clock, goingDown);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.

@@ -5,6 +5,8 @@ import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Journal;
@@ -34,21 +36,12 @@ record SnapshotSpace(Disk disk) {
 
     /// A restore moves the present data aside on every host, so its snapshot is not the only way back.
     private static Plan withoutSnapshot(Plan plan) {
-        return new Plan(
-                plan.title(),
-                plan.ask(),
-                plan.clusterId(),
-                plan.versions(),
-                plan.observedAt(),
-                plan.fingerprint(),
-                plan.start(),
-                plan.focus(),
-                plan.remarks().stream()
-                        .map(remark -> remark.startsWith(Plan.SAVES_FIRST)
-                                ? "WARNING: My own disk has no room for a snapshot of the present data, so I save none."
-                                : remark)
-                        .toList(),
-                plan.steps().stream().filter(step -> !saves(step)).toList());
+        var none = Remark.of(
+                Remark.Kind.WARNING, "My own disk has no room for a snapshot of the present data, so I save none.");
+        return plan.with(new Remarks(plan.typedRemarks().all().stream()
+                        .map(remark -> remark.kind() == Remark.Kind.SAVES_FIRST ? none : remark)
+                        .toList()))
+                .with(plan.steps().stream().filter(step -> !saves(step)).toList());
     }
 
     private static boolean saves(Step step) {

@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.StartText;
-import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
@@ -72,7 +71,14 @@ final class StepRunner implements AutoCloseable {
     private Optional<Polling> unready = Optional.empty();
 
     StepRunner(
-            Plan plan, RunId run, Watched cluster, Ledger ledger, Store store, Clock clock, BooleanSupplier goingDown) {
+            Plan plan,
+            RunId run,
+            Watched cluster,
+            Ledger ledger,
+            Store store,
+            Halts halts,
+            Clock clock,
+            BooleanSupplier goingDown) {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;
@@ -86,7 +92,7 @@ final class StepRunner implements AutoCloseable {
         this.deferrals = new Deferrals(clock);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, store.spool());
-        this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
+        this.halts = halts;
         this.comeback = new Comeback(clock, how -> tell(ledger.progress(run).mark(), how));
         this.reboots = new Reboots(plan, run, ledger, looks, executor, clock);
     }

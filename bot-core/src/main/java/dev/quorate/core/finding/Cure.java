@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.BotCommand;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Something to do about a finding.
-
+/// Something to do about a finding or a refusal. A command that asks for a plan is always a [Command], and never part
+/// of the words, because the advisor does not read words.
 public sealed interface Cure {
 
     /// One or two whole sentences that say what it does. The commands follow on lines of their own.
@@ -18,29 +18,74 @@ public sealed interface Cure {
         return List.of(this);
     }
 
+    /// Returns the same cure with this text in front of its words.
+    default Cure introducedBy(String text) {
+        var longer = (text + words()).strip();
+        return switch (this) {
+            case Command(_, var request, var turn) -> new Command(longer, request, turn);
+            case ByHand(_, var lines) -> new ByHand(longer, lines);
+            case Choice(_, var yes, var no) -> new Choice(longer, yes, no);
+        };
+    }
+
+    /// Returns the words, and where the lines are typed: a command of the chat looks like one of a shell.
+    default String introduction() {
+        var words = words();
+        var leadsOn = words.endsWith(":");
+        return switch (this) {
+            case Command _ -> (leadsOn ? words.substring(0, words.length() - 1) + "." : words) + " Ask me:";
+            case ByHand _, Choice _ -> leadsOn || lines().isEmpty() ? words : words + " In a root shell:";
+        };
+    }
+
+    /// Whether this cure is that command.
+    default boolean asks(BotCommand wanted) {
+        return this instanceof Command command && command.request().equals(wanted);
+    }
+
+    /// How a command relates to the cures before it. That decides whether the advisor can check it now.
+    enum Turn {
+        /// It is the next thing to do. It is checked, unless work by hand comes before it.
+        NEXT,
+        /// It is an alternative to all cures before it, and is always checked.
+        INSTEAD,
+        /// It follows when the command before it is done. It is not checked, and gets no button.
+        AFTERWARDS
+    }
+
     /// A command of the chat, complete and without placeholders. It becomes a button.
-    record Command(String words, String command) implements Cure {
+    record Command(String words, BotCommand request, Turn turn) implements Cure {
+        public Command(String words, BotCommand request) {
+            this(words, request, Turn.NEXT);
+        }
+
         /// @deprecated Pass a [BotCommand].
         @Deprecated
-        public Command {}
-
-        public Command(String words, BotCommand command) {
-            this(words, command.typed());
+        @SuppressWarnings("InlineMeSuggester")
+        public Command(String words, String command) {
+            this(words, BotCommand.parse(command));
         }
 
-        /// Returns the cure with a command that a refusal of this one has named.
+        /// The command as a person types it.
+        public String command() {
+            return request.typed();
+        }
+
+        /// @deprecated Make a new cure with a [BotCommand].
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
         public Command replacedBy(String why, String other) {
-            return new Command(why, other);
+            return new Command(why, BotCommand.parse(other));
         }
 
-        /// Returns the same command, for when something else has been done first.
+        /// Returns the same command, for when work by hand has been done first.
         public Command afterwards() {
-            return new Command("When that is done, ask again.", command);
+            return new Command("When that is done, ask again.", request);
         }
 
         @Override
         public List<String> lines() {
-            return List.of(command);
+            return List.of(command());
         }
     }
 
@@ -78,12 +123,9 @@ public sealed interface Cure {
         private static Stream<Cure> answer(String condition, List<Cure> cures) {
             var plain =
                     cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
-            var first = plain.getFirst() instanceof Command(var words, var command)
-                    ? new Command(condition + words, command)
-                    : new ByHand(
-                            condition + plain.getFirst().words(),
-                            plain.getFirst().lines());
-            return Stream.concat(Stream.of(first), plain.stream().skip(1));
+            return Stream.concat(
+                    Stream.of(plain.getFirst().introducedBy(condition)),
+                    plain.stream().skip(1));
         }
     }
 }

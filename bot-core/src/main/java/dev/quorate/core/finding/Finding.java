@@ -1,14 +1,15 @@
 package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /// One thing that is wrong. All texts are whole sentences without markup.
 ///
 /// - `meaning`: what follows from it for clients and for the data; may be empty
 /// - `cures`: in the order to follow them, the mildest first
-
 public record Finding(
         Code code,
         Severity severity,
@@ -78,9 +79,14 @@ public record Finding(
     /// The commands of the chat among its cures. Those that depend on a question are left out, so they get no button.
     public List<String> commands() {
         return cures.stream()
-                .filter(Cure.Command.class::isInstance)
+                .filter(cure -> cure instanceof Cure.Command command && command.turn() != Cure.Turn.AFTERWARDS)
                 .flatMap(cure -> cure.lines().stream())
                 .toList();
+    }
+
+    /// Whether this command is all that it needs.
+    public boolean isCuredOnlyBy(BotCommand command) {
+        return cures.size() == 1 && cures.getFirst().asks(command);
     }
 
     /// Whether both are the same kind of finding about the same thing, whatever their evidence.

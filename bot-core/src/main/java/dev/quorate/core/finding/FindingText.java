@@ -1,12 +1,13 @@
 package dev.quorate.core.finding;
 
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Utc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-/// Puts findings into words, in the same way wherever they are shown.
 
+/// Puts findings into words, in the same way wherever they are shown.
 public final class FindingText {
     private static final int MOST_CLUES = 5;
 
@@ -39,21 +40,10 @@ public final class FindingText {
     public static List<Report.Row> cures(Finding finding) {
         var rows = new ArrayList<Report.Row>();
         for (var cure : finding.plainCures()) {
-            introduction(cure).lines().map(Report.Row::text).forEach(rows::add);
+            cure.introduction().lines().map(Report.Row::text).forEach(rows::add);
             cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
         }
         return rows;
-    }
-
-    /// Ends with where the lines are typed, because a command of the chat looks like one of a shell.
-    private static String introduction(Cure cure) {
-        var words = cure.words();
-        var leadsOn = words.endsWith(":");
-        return switch (cure) {
-            case Cure.Command _ -> (leadsOn ? words.substring(0, words.length() - 1) + "." : words) + " Ask me:";
-            case Cure.ByHand _, Cure.Choice _ ->
-                leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
-        };
     }
 
     /// Names the other hosts that need the cure of this finding, since only one cure is shown. A cure for data is
@@ -78,7 +68,7 @@ public final class FindingText {
 
     /// The cures as one text, with each command in backticks on a line of its own.
     public static String advice(Finding finding) {
-        return inOneText(cures(finding));
+        return Remedy.of(finding.cures()).text();
     }
 
     public static String inOneText(List<Report.Row> rows) {

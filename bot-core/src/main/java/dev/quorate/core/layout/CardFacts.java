@@ -3,6 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
 record CardFacts(Card card) {
-    static final String READY = "Ready: ";
+
     static final String WHO = "Who";
     static final String WHY = "Why";
     static final String MILDER = "Milder cure";
@@ -83,20 +84,16 @@ record CardFacts(Card card) {
         return rows;
     }
 
-    /// Returns the remark that begins with this prefix, without it.
-    Optional<String> remark(String prefix) {
-        return plan().remarks().stream()
-                .filter(remark -> remark.startsWith(prefix))
-                .findFirst()
-                .map(remark -> remark.substring(prefix.length()));
+    private Optional<String> remark(Remark.Kind kind) {
+        return plan().typedRemarks().words(kind).findFirst();
     }
 
     private List<Row> waiting() {
         var rows = new ArrayList<Row>();
         plan().denials().forEach(denial -> rows.add(new Row("Denied before", Line.of(denial))));
-        remark(Plan.MILDER).ifPresent(cure -> rows.add(new Row(MILDER, Line.prose(cure))));
+        remark(Remark.Kind.MILDER).ifPresent(cure -> rows.add(new Row(MILDER, Line.prose(cure))));
         loss("will be").ifPresent(rows::add);
-        rows.add(why(remark(Plan.CAUSE)));
+        rows.add(why(remark(Remark.Kind.CAUSE)));
         rows.addAll(risk());
         ready().ifPresent(ready -> rows.add(new Row("Ready", Line.prose(ready))));
         rows.addAll(votes());
@@ -104,7 +101,9 @@ record CardFacts(Card card) {
     }
 
     private Optional<String> ready() {
-        return Stream.of(remark(READY), remark(Plan.PROVEN).map(when -> Plan.PROVEN + when))
+        return Stream.of(
+                        remark(Remark.Kind.READY),
+                        plan().typedRemarks().of(Remark.Kind.PROVEN).findFirst().map(Remark::text))
                 .flatMap(Optional::stream)
                 .reduce((tried, proven) -> tried + " " + proven);
     }

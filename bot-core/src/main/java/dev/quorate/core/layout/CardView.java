@@ -2,13 +2,14 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
     private static final int LONGEST_FACT = 900;
     private static final int SHORTEST_FACT = 20;
     private static final int LONGEST_STATUS = 150;
-    private static final String WARNING = "Warning: ";
+
     private static final Pattern DOWN = Pattern.compile("(\\S+) is down: ");
 
     /// Reserved for `missing`.
@@ -145,20 +146,18 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
             return List.of();
         }
         var plan = card.request().plan();
-        var remarks = plan.remarks().stream()
+        var remarks = plan.typedRemarks().all().stream()
                 .filter(remark -> isUnchanged(card) && !isAmong(facts, remark))
                 .toList();
         var details = new ArrayList<Detail>();
-        remarks.stream()
-                .filter(CardView::isWarning)
-                .forEach(remark -> details.add(remark("Warning", remark.substring(WARNING.length()))));
+        remarks.stream().filter(Remark::isWarning).forEach(remark -> details.add(remark("Warning", remark.words())));
         var rows = new PhaseRows(card);
         Phase.of(plan)
                 .forEach(phase ->
                         details.add(new Detail(rows.of(phase), plan.steps().subList(phase.first() - 1, phase.last()))));
         remarks.stream()
-                .filter(remark -> !isWarning(remark) && !repeatsCause(facts, remark))
-                .forEach(remark -> details.add(remark("Note", withoutLoss(facts, remark))));
+                .filter(remark -> !remark.isWarning() && !repeatsCause(facts, remark.text()))
+                .forEach(remark -> details.add(remark("Note", withoutLoss(facts, remark.text()))));
         return details;
     }
 
@@ -186,17 +185,18 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
         return new Detail(new Row(label, Line.prose(text)), List.of());
     }
 
-    private static boolean isWarning(String remark) {
-        return remark.regionMatches(true, 0, WARNING, 0, WARNING.length());
-    }
-
     /// Whether a fact shows this remark in full. One that was cut there is repeated below.
-    private static boolean isAmong(List<Row> facts, String remark) {
-        return Stream.of(Plan.DENIED, Plan.MILDER, Plan.CAUSE, Plan.PROVEN, Plan.DEPENDENTS, CardFacts.READY)
-                .filter(remark::startsWith)
-                .map(prefix -> Line.prose(remark.substring(prefix.length())).plain())
-                .anyMatch(text ->
-                        facts.stream().anyMatch(row -> row.line().plain().contains(text)));
+    private static boolean isAmong(List<Row> facts, Remark remark) {
+        var words = Line.prose(remark.words()).plain();
+        return Set.of(
+                                Remark.Kind.DENIED,
+                                Remark.Kind.MILDER,
+                                Remark.Kind.CAUSE,
+                                Remark.Kind.PROVEN,
+                                Remark.Kind.DEPENDENTS,
+                                Remark.Kind.READY)
+                        .contains(remark.kind())
+                && facts.stream().anyMatch(row -> row.line().plain().contains(words));
     }
 
     /// The remarks describe the cluster before the first change. Until then `resume` and `retry` count as approvals.

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
@@ -29,7 +30,9 @@ public final class NoticeLayout {
                         .offering(List.of(
                                 "brief " + card.request().plan().digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, budget).withTimes(times, budget.line());
-            case Notice.Refused refused when !refused.commands().isEmpty() -> ReportLayout.of(refused, budget);
+            case Notice.Refused refused
+            when !refused.commands().isEmpty()
+                    || isProseWithCommands(refused.refusal().remedy()) -> ReportLayout.of(refused, budget);
             // Commands to type must never be cut.
             case Notice.Refused(var refusal, _, _)
             when refusal.instead().contains("\n") ->
@@ -168,5 +171,11 @@ public final class NoticeLayout {
                 .andCode(document.fileName())
                 .and("."));
         return new Sheet(first, kept, false, Optional.of(document));
+    }
+
+    /// Numbered steps for a shell are one cure of many lines, and are set as code.
+    private static boolean isProseWithCommands(Remedy remedy) {
+        return !remedy.commands().isEmpty()
+                && !remedy.cures().getFirst().words().contains("\n");
     }
 }

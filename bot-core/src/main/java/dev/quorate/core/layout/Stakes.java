@@ -7,6 +7,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.time.DateTimeException;
@@ -31,16 +32,16 @@ record Stakes(Plan plan) {
     Optional<String> loss(String verb) {
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
             return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost."
-                    + plan.remarks().stream()
-                            .filter(remark -> remark.startsWith(Plan.REVISIONS))
+                    + plan.typedRemarks()
+                            .words(Remark.Kind.REVISIONS)
                             .map(" "::concat)
                             .collect(Collectors.joining()));
         }
         return plan.survivor()
                 .map(host -> lossOfRecovery(host.value(), verb))
                 .or(() -> lossOfOneCopy(verb))
-                .or(() -> plan.remarks().stream()
-                        .filter(remark -> remark.startsWith(Plan.DELETED_KEYS))
+                .or(() -> plan.typedRemarks()
+                        .words(Remark.Kind.DELETED_KEYS)
                         .findFirst()
                         .map(_ -> "Most keys were deleted lately. Their values in etcd's history " + verb + " lost."));
     }
@@ -57,9 +58,7 @@ record Stakes(Plan plan) {
         }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
-                || plan.remarks().stream()
-                        .filter(remark -> !remark.startsWith(Plan.DENIED))
-                        .anyMatch(remark -> remark.contains(Plan.keepingAllWrites(host)));
+                || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
                         ? "all that clients wrote to the other members since those lost their data."
@@ -71,7 +70,7 @@ record Stakes(Plan plan) {
     private Optional<String> lossOfOneCopy(String verb) {
         return plan.start().seats().stream()
                 .map(seat -> seat.peerUrl().host())
-                .filter(host -> plan.remarks().stream().anyMatch(remark -> remark.startsWith(Plan.losingWrites(host))))
+                .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
                 .findFirst()
                 .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
     }
@@ -175,10 +174,7 @@ record Stakes(Plan plan) {
     }
 
     private Optional<String> dependents() {
-        return plan.remarks().stream()
-                .filter(remark -> remark.startsWith(Plan.DEPENDENTS))
-                .map(remark -> remark.substring(Plan.DEPENDENTS.length()))
-                .findFirst();
+        return plan.typedRemarks().words(Remark.Kind.DEPENDENTS).findFirst();
     }
 
     private Optional<String> pauses() {

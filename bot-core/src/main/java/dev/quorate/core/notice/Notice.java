@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
@@ -57,7 +58,9 @@ public sealed interface Notice {
         public List<String> commands() {
             return findings.stream()
                     .flatMap(finding -> finding.commands().stream())
-                    .filter(command -> refusal.instead().contains("`" + command + "`"))
+                    .filter(refusal.remedy().commands().stream()
+                            .map(BotCommand::typed)
+                            .toList()::contains)
                     .distinct()
                     .toList();
         }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.List;
 public record ProvenRestore(ClusterState seen) {
 
     public Plan on(Plan plan) {
-        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 ? plan : plan.remarking(List.of(Plan.PROVEN + when() + "."));
+        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0
+                ? plan
+                : plan.noting(List.of(Remark.of(Remark.Kind.PROVEN, when() + ".")));
     }
 
     private String when() {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -44,7 +45,7 @@ public final class SetAsideText {
 
     /// Like `stranded`, as the plan's card said it.
     static String stranded(Plan plan) {
-        return notes(plan.remarks().stream().filter(remark -> remark.startsWith(KeptCopies.STRANDED)));
+        return notes(plan.typedRemarks().words(Remark.Kind.STRANDED_WRITES));
     }
 
     private static String notes(Stream<String> clauses) {

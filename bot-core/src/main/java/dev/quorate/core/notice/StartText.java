@@ -18,10 +18,10 @@ public final class StartText {
                         last.why() + " This plan did not announce that. " + last.instead()
                                 + " Then say `retry`. To finish the upgrade instead, say `abort`, and ask `diagnose`."
                                 + " The next card will announce it.";
-                    case StartVerdict.Unsafe(var reason, var why, var instead) ->
+                    case StartVerdict.Unsafe(var reason, var why, var remedy) ->
                         switch (reason) {
-                            case DATA -> why + " End this run with `abort`. " + instead;
-                            case SETTINGS -> why + " " + instead + " Then say `retry`.";
+                            case DATA -> why + " End this run with `abort`. " + remedy.inOneLine();
+                            case SETTINGS -> why + " " + remedy.inOneLine() + " Then say `retry`.";
                         };
                     case StartVerdict.Unknown(var why, _) ->
                         why + " Ask `diagnose` for the cause. Then say `retry`.";
@@ -40,8 +40,8 @@ public final class StartText {
         return switch (verdict) {
             case StartVerdict.Safe _ -> " To start etcd on " + host + ", " + start;
             case StartVerdict.Final last -> " " + last.why() + " " + last.instead() + " To start it, " + start;
-            case StartVerdict.Unsafe(var reason, var why, var instead) ->
-                " " + why + " " + instead
+            case StartVerdict.Unsafe(var reason, var why, var remedy) ->
+                " " + why + " " + remedy.inOneLine()
                         + switch (reason) {
                             case DATA -> " Do not reboot " + host + " before that, because a boot starts etcd.";
                             case SETTINGS -> " Then " + start;

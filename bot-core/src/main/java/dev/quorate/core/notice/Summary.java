@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -47,9 +48,9 @@ public final class Summary {
     }
 
     private static String afterwards(Plan plan) {
-        return plan.remarks().stream()
-                .filter(remark -> remark.startsWith(Plan.AFTERWARDS))
-                .map(remark -> " " + remark.substring(Plan.AFTERWARDS.length()))
+        return plan.typedRemarks()
+                .words(Remark.Kind.AFTERWARDS)
+                .map(" "::concat)
                 .collect(Collectors.joining());
     }
 

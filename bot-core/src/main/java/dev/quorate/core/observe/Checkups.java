@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// must be small, and hashing is not repeated within a minute unless the members change.
 public final class Checkups {
     /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
-    private static final long MOST_BYTES = 64L << 20;
+    static final long MOST_BYTES = 64L << 20;
 
     private static final Duration AGAIN = Duration.ofMinutes(1);
 

@@ -43,7 +43,7 @@ public record DatabaseLook(ClusterReader cluster) {
     private static final long LARGEST_FOR_A_PLAN = 2560L << 20;
 
     /// Prepares the look for planning.
-    public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
+    ClusterState before(Runbook runbook, ClusterState seen, boolean readsUsage) throws InterruptedException {
         // The card of a split shows how many keys each side has.
         if (Split.in(seen).isEmpty()
                 && !runbook.details().contains(Detail.DATABASES)
@@ -52,7 +52,8 @@ public record DatabaseLook(ClusterReader cluster) {
         }
         var sampled = sampled(seen);
         return source(sampled)
-                .filter(one -> runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
+                .filter(one ->
+                        readsUsage && runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
                 .map(one -> withUsage(one, FOR_A_PLAN))
                 .orElse(sampled);
     }

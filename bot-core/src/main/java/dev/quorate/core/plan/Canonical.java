@@ -30,11 +30,18 @@ final class Canonical {
         plan.fingerprint().facts().forEach((key, value) -> line("fact " + key, value));
         plan.start().seats().forEach(this::seat);
         plan.focus().forEach(focus -> line("focus", focus));
-        plan.remarks().stream()
-                .filter(remark -> !remark.startsWith(Plan.PROVEN))
-                .forEach(remark -> line("remark", remark));
+        plan.typedRemarks().all().stream()
+                .filter(remark -> remark.kind() != Remark.Kind.PROVEN)
+                .forEach(this::remark);
         plan.steps().forEach(this::step);
         return this;
+    }
+
+    private void remark(Remark remark) {
+        line("remark", remark.text());
+        if (!remark.isToldByItsText()) {
+            line(" as data", remark);
+        }
     }
 
     private void seat(Arithmetic.Seat seat) {

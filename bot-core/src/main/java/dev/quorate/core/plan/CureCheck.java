@@ -11,7 +11,6 @@ import dev.quorate.core.cluster.Stray;
 import java.util.Set;
 
 /// A check of the plans that repair a host and start its member from the data that it has.
-
 public sealed interface CureCheck extends Check {
 
     /// No member answers from this host as a voter of a quorum, so stopping etcd there costs nothing.
@@ -119,8 +118,8 @@ public sealed interface CureCheck extends Check {
             return switch (new StartSafety(seen, host, cluster, voters).verdict()) {
                 case StartVerdict.Safe _, StartVerdict.Final _ ->
                     Verdict.holds("the data on " + host + " is its member's, and a start loses nothing");
-                case StartVerdict.Unsafe(_, var why, var instead) ->
-                    Verdict.never(why + " End this run with `abort`. " + Looking.clause(instead));
+                case StartVerdict.Unsafe(_, var why, var remedy) ->
+                    Verdict.never(why + " End this run with `abort`. " + Looking.clause(remedy.inOneLine()));
                 case StartVerdict.Unknown(var why, _) -> Verdict.not(Looking.clause(why));
             };
         }

@@ -181,7 +181,8 @@ public sealed interface DataCheck extends Check {
                                 case DataComparison.Equal equal -> Verdict.holds(equal.words());
                                 case DataComparison.Open(var why) -> Verdict.not(why);
                                 case DataComparison.Different different ->
-                                    Verdict.never(different.words() + ". " + Looking.clause(different.instead()));
+                                    Verdict.never(different.words() + ". End this run with `abort`. "
+                                            + Looking.clause(different.instead()));
                             });
         }
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// - `observedAt`: the start of the look that the plan was made from; `fingerprint`: what that look showed
 /// - `start`: who votes and who is healthy before the first step
 /// - `focus`: the hosts that the plan works on
-/// - `remarks`: what the approver must know and the steps do not show
+/// - `typedRemarks`: what the approver must know and the steps do not show
 public record Plan(
         String title,
         Ask ask,
@@ -30,64 +30,93 @@ public record Plan(
         Fingerprint fingerprint,
         Arithmetic start,
         List<HostFocus> focus,
-        List<String> remarks,
+        Remarks typedRemarks,
         List<Step> steps)
         implements Planned {
-    /// A remark that begins like this is shown at the top of the card.
+    /// @deprecated Use [Remark.Kind#MILDER].
+    @Deprecated
     public static final String MILDER = "Milder cure: ";
 
-    /// A remark that begins like this is shown as the reason for the plan.
+    /// @deprecated Use [Remark.Kind#CAUSE].
+    @Deprecated
     public static final String CAUSE = "Cause: ";
 
-    /// A remark that begins like this says who has denied the same ask, and is the first thing on the card.
+    /// @deprecated Use [Remark.Kind#DENIED].
+    @Deprecated
     public static final String DENIED = "Denied before: ";
 
-    /// A remark that begins like this is repeated when the run is done.
+    /// @deprecated Use [Remark.Kind#AFTERWARDS].
+    @Deprecated
     public static final String AFTERWARDS = "Afterwards: ";
 
-    /// A remark that begins like this is shown and not hashed: it tells of the bot's snapshots, and not of what runs.
+    /// @deprecated Use [Remark.Kind#PROVEN].
+    @Deprecated
     public static final String PROVEN = "Last proven restore: ";
 
-    /// A remark that begins like this announces that the cluster's version changes for good.
+    /// @deprecated Use [Remark.Kind#FINAL_UPGRADE].
+    @Deprecated
     public static final String FINAL_UPGRADE = "WARNING: This plan ends an upgrade. ";
 
-    /// A remark that begins like this announces a start of which nobody knows whether it ends an upgrade.
-    public static final String UNKNOWN_VERSION = "WARNING: This plan may end an upgrade. ";
-
-    /// A remark that begins like this compares a cluster that serves with the snapshot, and is shown with the loss.
+    /// @deprecated Use [Remark.Kind#REVISIONS].
+    @Deprecated
     public static final String REVISIONS = "The cluster was at revision ";
 
-    /// A remark that begins like this is about a snapshot that the plan can do without.
+    /// @deprecated Use [Remark.Kind#SAVES_FIRST].
+    @Deprecated
     public static final String SAVES_FIRST = "I save a snapshot of the present data first. ";
 
-    /// A remark that begins like this is about deleted keys that a compaction destroys, and is shown as the loss.
+    /// @deprecated Use [Remark.Kind#DELETED_KEYS].
+    @Deprecated
     public static final String DELETED_KEYS = "WARNING: This plan destroys deleted keys. ";
 
-    /// A remark that begins like this is about the units that depend on etcd, and is shown under Risk.
-    public static final String DEPENDENTS = "Dependent units: ";
-
     public Plan {
-        remarks = List.copyOf(remarks);
+
         focus = List.copyOf(focus);
         steps = List.copyOf(steps);
     }
 
-    /// Returns a copy with additional remarks for the approver.
-    public Plan remarking(List<String> more) {
-        var all = Stream.concat(remarks.stream(), more.stream()).toList();
-        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, all, steps);
+    /// For remarks that have only text; see [Remark#ofText].
+    public Plan(
+            String title,
+            Ask ask,
+            ClusterId clusterId,
+            String versions,
+            Instant observedAt,
+            Fingerprint fingerprint,
+            Arithmetic start,
+            List<HostFocus> focus,
+            List<String> remarks,
+            List<Step> steps) {
+        this(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, Remarks.ofTexts(remarks), steps);
     }
 
-    /// Returns the remarks on earlier denials, without their prefix. They quote people.
+    /// The remarks as they are printed.
+    public List<String> remarks() {
+        return typedRemarks.all().stream().map(Remark::text).toList();
+    }
+
+    /// Returns a copy with additional remarks for the approver.
+    public Plan noting(List<Remark> more) {
+        return with(new Remarks(
+                Stream.concat(typedRemarks.all().stream(), more.stream()).toList()));
+    }
+
+    /// Like `noting`, for plain notes and warnings.
+    public Plan remarking(List<String> more) {
+        return noting(Remarks.ofTexts(more).all());
+    }
+
+    /// Returns the remarks on earlier denials, without their label. They quote people.
     public List<String> denials() {
-        return remarks.stream()
-                .filter(remark -> remark.startsWith(DENIED))
-                .map(remark -> remark.substring(DENIED.length()))
-                .toList();
+        return typedRemarks.words(Remark.Kind.DENIED).toList();
+    }
+
+    public Plan with(Remarks other) {
+        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, other, steps);
     }
 
     public Plan with(List<Step> other) {
-        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, remarks, other);
+        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, typedRemarks, other);
     }
 
     /// What is known of the host that the step works on; empty for a step on the cluster.
@@ -144,7 +173,7 @@ public record Plan(
 
     /// Whether the card says that a start makes an upgrade final. A restart says so by its point of no return.
     public boolean finishesUpgrade() {
-        return remarks.stream().anyMatch(remark -> remark.startsWith(FINAL_UPGRADE))
+        return typedRemarks.has(Remark.Kind.FINAL_UPGRADE)
                 || steps.stream()
                         .anyMatch(step ->
                                 step.effects().runsUnit() && step.pointOfNoReturn() && step.risk() == Risk.DESTRUCTIVE);
@@ -233,12 +262,16 @@ public record Plan(
                 .anyMatch(start -> start.host().equals(host));
     }
 
-    /// Begins the remark of a plan that takes out a member with writes of its own. A card shows them as lost.
+    /// @deprecated Use [Remark.Kind#LOSES_WRITES].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static String losingWrites(String host) {
         return "WARNING: Writes that only " + host + " has will be missing from the cluster.";
     }
 
-    /// Stands in a remark of a recovery that discards nothing of the survivor's own log.
+    /// @deprecated Use [Remark.Kind#KEEPS_ALL_WRITES].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static String keepingAllWrites(String host) {
         return "All writes on " + host + " are kept";
     }

@@ -95,8 +95,7 @@ public record PlannedStarts(Plan plan) {
                 backup(done, host).filter(_ -> kind == Kind.ALONE),
                 pending,
                 new StartRequest.ApprovedVersion(
-                        Version.parse(plan.versions()),
-                        plan.remarks().stream().anyMatch(remark -> remark.startsWith(Plan.UNKNOWN_VERSION))));
+                        Version.parse(plan.versions()), plan.typedRemarks().has(Remark.Kind.UNKNOWN_VERSION)));
     }
 
     private Kind kind(int number, Action action, Arithmetic members) {

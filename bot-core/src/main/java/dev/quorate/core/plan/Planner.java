@@ -1,13 +1,23 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import java.util.Optional;
 
-/// Tells what the bot would answer to a command, without a new look. It is pure, like the runbooks that it asks.
+/// Tells what the bot would answer to a command. It changes nothing, but may read facts that the look lacks.
 public interface Planner {
-    /// For a cluster that a run holds, where no advice asks for a plan.
+    /// Leaves every command unchecked.
     Planner NONE = (_, _) -> Optional.empty();
 
-    /// Returns nothing if the command asks for no plan, or if this look cannot tell.
+    /// Returns nothing if the command asks for no plan, or if the facts do not tell.
     Optional<Planned> plan(String command, ClusterState seen);
+
+    default Optional<Planned> plan(BotCommand command, ClusterState seen) {
+        return plan(command.typed(), seen);
+    }
+
+    /// Returns a planner that reads nothing, for advice that is not worth any load on the cluster.
+    default Planner withoutReading() {
+        return this;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -42,20 +43,22 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
     /// Returns the plan with one line on what was tried, or a refusal if it could not finish.
     public Planned decide(Plan plan) {
         return isReady()
-                ? plan.remarking(line().stream().toList())
+                ? plan.noting(line().stream().toList())
                 : new Refusal(
                         "I did not plan to " + plan.title() + ", because it could not finish.",
                         causes(),
-                        cures() + " Then ask again.");
+                        Remedy.beforeAskingAgain(cures()));
     }
 
-    private Optional<String> line() {
+    private Optional<Remark> line() {
         if (tried.isEmpty()) {
-            return untried.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", untried));
+            return untried.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Remark.of(Remark.Kind.NOTE, String.join(" ", untried)));
         }
         var all = tried.size() == 1
                 ? tried.getFirst()
                 : String.join(", ", tried.subList(0, tried.size() - 1)) + " and " + tried.getLast();
-        return Optional.of(("Ready: I tried " + all + ". " + String.join(" ", untried)).strip());
+        return Optional.of(Remark.of(Remark.Kind.READY, ("I tried " + all + ". " + String.join(" ", untried)).strip()));
     }
 }

@@ -2,30 +2,30 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.AdviceOrder;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
 public record Diagnose() implements Question {
@@ -67,7 +67,9 @@ public record Diagnose() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var host = member.flatMap(target -> NamedHost.in(seen, target));
-        var shown = new Advisor(planner, seen).on(about(host, Findings.withSnapshots(seen)));
+        var found = Findings.withSnapshots(seen);
+        var shown = new Advisor(planner, seen)
+                .on(host.map(named -> AdviceOrder.preferring(named, found)).orElse(found));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
@@ -113,22 +115,11 @@ public record Diagnose() implements Question {
                         .noneMatch(finding -> Findings.affectsHealth(finding) && finding.layer() != Layer.UNKNOWN);
     }
 
-    /// Puts the named host's findings before those of other hosts. What concerns all keeps its place, because its cure
-    /// may have to come first.
-    private static List<Finding> about(Optional<Address> host, List<Finding> all) {
-        return all.stream()
-                .sorted(Comparator.comparing((Finding finding) -> !finding.matters())
-                        .thenComparing(Findings::isFromSnapshots)
-                        .thenComparing(finding -> host.isPresent()
-                                && finding.subject() instanceof Subject.Host
-                                && !finding.isOn(host.get())
-                                && !Findings.comesFirst(finding)))
-                .toList();
-    }
-
     /// The same cause on several hosts is explained once.
     private static List<Report.Row> explained(Advice advice, ClusterState seen) {
-        var findings = advice.findings();
+        var findings = advice.findings().stream()
+                .filter(finding -> !SlowBot.isNote(finding))
+                .toList();
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
         for (var finding : findings) {
@@ -169,7 +160,10 @@ public record Diagnose() implements Question {
 
     private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();
-        var report = Report.of(rows)
+        var slowness = shown.stream()
+                .filter(SlowBot::isNote)
+                .flatMap(note -> Stream.of(Report.Row.GAP, Report.Row.text(note.summary() + " " + SlowBot.CURE)));
+        var report = Report.of(Stream.concat(rows.stream(), slowness).toList())
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)
                 .offering(advice.commands());

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
@@ -48,12 +49,14 @@ public record Health() implements Question {
         var advice = new Advisor(planner, seen).on(Findings.withSnapshots(seen));
         var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
-        for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
+        var ofCluster =
+                findings.stream().filter(finding -> !SlowBot.isNote(finding)).toList();
+        for (var finding : ofCluster.stream().limit(MOST_FINDINGS).toList()) {
             rows.addAll(
                     advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
         }
-        if (findings.size() > MOST_FINDINGS) {
-            rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
+        if (ofCluster.size() > MOST_FINDINGS) {
+            rows.add(Report.Row.text("`diagnose` has " + (ofCluster.size() - MOST_FINDINGS) + " more."));
         }
         rows.addAll(advice.rows());
         seen.exam().runs().stream()
@@ -62,6 +65,7 @@ public record Health() implements Question {
                         Report.Row.text("Plan " + run.plan() + ", \"" + run.title() + "\", waits for approval.")));
         rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + data(seen) + "."));
         rows.addAll(new MemberTable(seen).rows());
+        findings.stream().filter(SlowBot::isNote).forEach(note -> rows.addAll(briefly(note)));
         var buttons = Stream.concat(
                 advice.commands().stream().limit(1),
                 findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());

@@ -4,6 +4,7 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.finding.Question;
@@ -22,13 +23,21 @@ public record RecoverySource(Kind kind) implements Question {
 
     /// The command that was meant.
     public enum Kind {
-        RECOVER("recover cluster", "the host with the newest data. It can lose writes."),
-        RESTORE("restore cluster", "a snapshot. It loses every write since that snapshot.");
+        RECOVER(
+                BotCommand.Verb.RECOVER_CLUSTER,
+                "recover cluster",
+                "the host with the newest data. It can lose writes."),
+        RESTORE(
+                BotCommand.Verb.RESTORE_CLUSTER,
+                "restore cluster",
+                "a snapshot. It loses every write since that snapshot.");
 
+        private final BotCommand.Verb verb;
         private final String words;
         private final String source;
 
-        Kind(String words, String source) {
+        Kind(BotCommand.Verb verb, String words, String source) {
+            this.verb = verb;
             this.words = words;
             this.source = source;
         }
@@ -67,17 +76,17 @@ public record RecoverySource(Kind kind) implements Question {
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
         var what = "I planned nothing for " + seen.name() + ".";
         var why = "`" + kind.words + " from` needs a source: " + kind.source;
-        var isNextStep =
-                advice.rows().stream().map(Report.Row::text).anyMatch(command -> command.startsWith(kind.words));
-        var instead = isNextStep
-                ? "Ask " + BotCommand.DIAGNOSE + "."
+        var advisor = new Advisor(planner, seen);
+        var isNextStep = Remedy.of(advice.next()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
+        var remedy = isNextStep
+                ? Remedy.diagnose()
                 : whole(seen)
-                        .map(command -> offering(command, seen, planner))
-                        .orElse(
+                        .map(command -> offering(command, seen, advisor))
+                        .orElse(Remedy.byHand(
                                 kind == Kind.RECOVER
                                         ? "I see no host that has any data."
-                                        : "I have no snapshot of this cluster.");
-        return new Advisor(planner, seen).completed(new Refusal(what, why, instead), advice);
+                                        : "I have no snapshot of this cluster."));
+        return advisor.completed(new Refusal(what, why, remedy), advice);
     }
 
     private Optional<BotCommand> whole(ClusterState seen) {
@@ -88,9 +97,10 @@ public record RecoverySource(Kind kind) implements Question {
         };
     }
 
-    private String offering(BotCommand command, ClusterState seen, Planner planner) {
-        if (planner.plan(command.typed(), seen).orElse(null) instanceof Refusal refusal) {
-            return "It would not work now. " + refusal.why();
+    private Remedy offering(BotCommand command, ClusterState seen, Advisor advisor) {
+        var refusal = advisor.refusalOf(command);
+        if (refusal.isPresent()) {
+            return Remedy.byHand("It would not work now. " + refusal.get().why());
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
@@ -98,10 +108,11 @@ public record RecoverySource(Kind kind) implements Question {
                 "My newest good snapshot is from "
                         + Utc.day(seen.catalog().best().orElseThrow().at()) + ".";
         };
-        return source
-                + (command.clause().isEmpty()
-                        ? " If you need that, ask "
-                        : " Only if " + command.clause() + " is gone for good, ask ")
-                + command + ".";
+        return Remedy.ask(
+                source
+                        + (command.clause().isEmpty()
+                                ? " Use it only if you need that."
+                                : " Use it only if " + command.clause() + " is gone for good."),
+                command);
     }
 }

@@ -29,7 +29,7 @@ class DataComparisonTest {
                             .isEqualTo(
                                     "10.0.1.2 holds different data from the majority: 10.0.1.1, 10.0.1.3 at revision 41"
                                             + " with hash 1c2d3e4f; 10.0.1.2 at revision 41 with hash 0badf00d");
-                    assertThat(different.instead()).startsWith("Ask `replace member 10.0.1.2`");
+                    assertThat(different.instead()).endsWith("Ask `replace member 10.0.1.2`.");
                 });
     }
 
@@ -65,7 +65,7 @@ class DataComparisonTest {
                                     + " 41; 10.0.1.1 at revision 42; 10.0.1.1 has more");
                     assertThat(different.instead())
                             .startsWith("First save what only 10.0.1.1 has")
-                            .contains("stop etcd there and ask `recover cluster from 10.0.1.1`");
+                            .contains("stop etcd there first. Ask `recover cluster from 10.0.1.1`");
                 });
     }
 

@@ -262,7 +262,7 @@ class GuardTest {
     void an_objection_says_what_to_ask_for_instead() {
         var removal = new Change.RemoveMember(Scene.id(3));
         var add = new Change.AddLearner(NEW);
-        var takeOut = "ask `remove member " + Scene.id(4) + "`";
+        var takeOut = "Ask `remove member " + Scene.id(4) + "`";
         assertThat(instead(removal, Scene.of(3).learner(4).silent(3))).contains(takeOut);
         assertThat(instead(add, Scene.of(3).unstarted(4))).contains(takeOut);
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE)))

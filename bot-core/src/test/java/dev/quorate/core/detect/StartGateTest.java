@@ -100,7 +100,7 @@ class StartGateTest {
     @Test
     void a_stale_member_does_not_start_beside_an_empty_one() {
         assertThat(refusal(withoutQuorum(StartGateTest::runsEmpty, stoppedAt(91))))
-                .endsWith("ask `recover cluster from 10.0.1.3`.");
+                .endsWith("Ask `recover cluster from 10.0.1.3`.");
     }
 
     @Test
@@ -234,7 +234,7 @@ class StartGateTest {
     void a_host_out_of_sight_may_run_an_empty_member() {
         var hidden =
                 withoutQuorum(stoppedAt(91), StartGateTest::isOff).silent(3, EndpointView.Silence.TIMEOUT, "no answer");
-        assertThat(refusal(hidden)).contains("Ask `start member 10.0.1.2` first");
+        assertThat(refusal(hidden)).contains("first. Ask `start member 10.0.1.2`");
         assertThat(verdict(hidden.host(2, stoppedAt(41)))).isEqualTo(new StartVerdict.Safe());
         assertThat(verdict(hidden.state().with(Optional.of(new Sighting(Scene.CLUSTER, 91, 101, Scene.AT)))))
                 .isInstanceOf(StartVerdict.Unsafe.class);

@@ -7,6 +7,7 @@ import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.util.List;
@@ -21,8 +22,8 @@ final class CardViewTest {
         var plan = new Readiness(List.of(), List.of("ports", "disks"), List.of())
                 .decide(Scenes.replace()
                         .remarking(List.of(
-                                Plan.CAUSE + "Its data directory is empty.",
-                                Plan.MILDER + "`restart member 10.0.1.2`",
+                                "Cause: Its data directory is empty.",
+                                "Milder cure: `restart member 10.0.1.2`",
                                 "WARNING: it is old")));
         assertThat(CardView.whole(Scenes.waiting((Plan) plan, Scenes.ONE)).text())
                 .isEqualTo("""
@@ -61,7 +62,7 @@ final class CardViewTest {
 
     @Test
     void writes_that_only_the_leaving_member_has_are_a_loss() {
-        var plan = Scenes.replace().remarking(List.of(Plan.losingWrites("10.0.1.2")));
+        var plan = Scenes.replace().noting(List.of(Remark.about("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more.")));
 
         assertThat(CardView.whole(Scenes.waiting(plan, Scenes.ONE)).text())
                 .contains("Data loss  Writes that only 10.0.1.2 has will be missing from the cluster.")
@@ -108,7 +109,7 @@ final class CardViewTest {
         for (var words = 10; words < 1_000; words += 10) {
             var cause = "disk ".repeat(words) + "end.";
             var view = CardView.of(
-                    Scenes.waiting(Scenes.replace().remarking(List.of(Plan.CAUSE + cause)), Scenes.ONE), SMALL);
+                    Scenes.waiting(Scenes.replace().remarking(List.of("Cause: " + cause)), Scenes.ONE), SMALL);
             assertThat(view.text().contains(cause)).as("%s words", words).isEqualTo(view.showsAll());
             assertThat(Line.characters(view.top()) + Line.characters(view.bottom()))
                     .isLessThanOrEqualTo(SMALL.all());

@@ -11,8 +11,11 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Plans;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -105,5 +108,18 @@ class HealthTest {
                 .host(1, host -> host.holds(298, 20, Shared.UNKNOWN));
 
         assertThat(health(scene.state()).text()).contains("10.0.1.1 has revision 298, 10.0.1.2 has revision 1\n");
+    }
+
+    @Test
+    void the_note_on_the_bots_own_slowness_comes_last() {
+        var look = Plans.scene().state();
+        var seen = look.with(look.exam().slowedBy(Duration.ofSeconds(9)));
+
+        assertThat(List.<Question>of(new Health(), new Diagnose())).allSatisfy(question -> {
+            var report = question.answer(Optional.empty(), seen, Planner.NONE);
+            assertThat(report.text()).containsOnlyOnce("short of CPU");
+            assertThat(report.rows().getLast().text()).contains("short of CPU");
+            assertThat(report.findings().getLast().code().id()).isEqualTo("bot-slow");
+        });
     }
 }

@@ -9,6 +9,7 @@ import dev.quorate.core.engine.Overlap;
 import dev.quorate.core.engine.Overlaps;
 import dev.quorate.core.engine.Planning;
 import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
@@ -73,7 +74,10 @@ public final class Drills {
                 .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
                 .with(lineage(seen.name()));
         return Stream.concat(
-                        new Advisor(new Planning(Runbooks.all()).of(cluster.inventory()), examined)
+                        new Advisor(
+                                        new Planning(Runbooks.all())
+                                                .of(new PlanningFacts(cluster, clock), PlanningFacts.Effort.LIGHT),
+                                        examined)
                                 .advice().findings().stream().map(cause -> CheckLine.of(seen.name(), cause)),
                         new DrillFindings(seen)
                                 .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())

@@ -11,6 +11,7 @@ import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.OwnTimeEtcd;
+import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
@@ -155,8 +156,9 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         return later;
     }
 
-    private static Planner planner(Watched cluster) {
-        return new Planning(Runbooks.all()).of(cluster.inventory());
+    private Planner planner(Watched cluster) {
+        var planner = new Planning(Runbooks.all()).of(new PlanningFacts(cluster, clock), question);
+        return call.watch() ? planner.withoutReading() : planner;
     }
 
     private void print(Told told) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
@@ -90,19 +91,17 @@ public final class Defragment implements Runbook {
         if (health.isFull()) {
             return Optional.of(refusals.no(
                     "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
-                    "Ask " + BotCommand.FREE_SPACE + ", which also compacts and disarms the alarm."));
+                    Remedy.ask("It also needs a compaction, and the alarm must be disarmed.", BotCommand.FREE_SPACE)));
         }
         if (health.quorum().failureTolerance() < 1) {
             return Optional.of(refusals.no(
                     "A member does not answer while it defragments, and the cluster cannot spare one: "
                             + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()
-                            ? "Ask `diagnose` what is wrong, and repair that."
-                                    + (health.isFull()
-                                            ? " If the quota cannot wait, ask " + BotCommand.FREE_SPACE + "."
-                                            : "")
-                            : "If clients can bear the pause, ask " + BotCommand.FREE_SPACE
-                                    + ", which may also compact."));
+                            ? Remedy.unlessDiagnosed("Ask `diagnose` what is wrong, and repair that.")
+                            : Remedy.ask(
+                                    "If clients can bear the pause, free the space anyway. That may also compact.",
+                                    BotCommand.FREE_SPACE)));
         }
         return Optional.empty();
     }

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.care;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
@@ -60,6 +60,6 @@ public final class DefragmentMember implements Runbook {
         return now.health().healthy(member)
                 ? Defragment.plan(
                         now, "defragment member " + at + " in " + now.ask().cluster(), List.of(member))
-                : refusals.no(at + " is not healthy.", "Ask " + BotCommand.diagnose(at) + ".");
+                : refusals.no(at + " is not healthy.", Remedy.diagnose(at));
     }
 }

@@ -5,13 +5,15 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.detect.Refilling;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
@@ -87,13 +89,15 @@ final class Freeing {
                         .filter(one -> one.fills(read.leastBytes(), FULL_PERCENT))
                         .findFirst()
                         .map(one -> refusals.no(
-                                "Live keys take " + Amounts.bytes(read.leastBytes()) + ", and the quota of "
+                                "Live keys take " + Amounts.bytes(read.leastBytes())
+                                        + ", and the quota of "
                                         + one.where() + " is "
                                         + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
-                                "Raise " + Refilling.quota(now.seen())
-                                        + " on every member, and restart one after the other. Or delete keys, which"
-                                        + " etcd still allows: `space` shows the largest prefixes. Then ask "
-                                        + BotCommand.FREE_SPACE + " again.")));
+                                Remedy.beforeAskingAgain("Raise " + Refilling.quota(now.seen())
+                                        + " on every member, and restart one after the"
+                                        + " other. Or delete keys, which etcd still"
+                                        + " allows: `space` shows the largest"
+                                        + " prefixes."))));
     }
 
     /// Any member whose file is full raises the alarm at the next write.
@@ -105,8 +109,10 @@ final class Freeing {
                 .map(one -> refusals.no(
                         "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
                                 + " It would raise the alarm again.",
-                        "Ask " + BotCommand.remove(one.member().address()) + ", then " + BotCommand.FREE_SPACE
-                                + ". Add it again afterwards."));
+                        Remedy.ask(
+                                        "Remove the learner. You can add it again afterwards.",
+                                        BotCommand.remove(one.member().address()))
+                                .then("Then free the space.", BotCommand.FREE_SPACE)));
     }
 
     private Refusal nothingToFree() {
@@ -117,7 +123,7 @@ final class Freeing {
                 "It would free only " + Amounts.bytes(fullest.fileBytes() - left(fullest)) + " of "
                         + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
                         + leftToKubernetes().map(" "::concat).orElse(""),
-                "Ask `space` to see what fills the database.");
+                Remedy.ask("See what fills the database.", BotCommand.SPACE));
     }
 
     private Optional<String> leftToKubernetes() {
@@ -129,25 +135,31 @@ final class Freeing {
                                 : "I do not compact, because I could not tell whether Kubernetes does that here.");
     }
 
-    private List<String> remarks(Pauses pauses) {
-        var remarks = new ArrayList<>(
-                pauses.isEmpty()
-                        ? List.of(Plan.CAUSE
-                                + "The alarm NOSPACE is still raised, so etcd refuses writes. The members that"
-                                + " are up have room below their quota.")
-                        : shrinking(pauses));
+    private Remarks remarks(Pauses pauses) {
+        var remarks = new Remarks.Builder();
+        if (pauses.isEmpty()) {
+            remarks.add(
+                    Remark.Kind.CAUSE,
+                    "The alarm NOSPACE is still raised, so etcd refuses writes. The members that are up have room"
+                            + " below their quota.");
+        } else {
+            remarks.addAll(shrinking(pauses));
+        }
         health.voters().stream()
                 .filter(member -> !health.healthy(member) && health.isFull())
-                .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"
-                        + " back, it can raise the alarm again. Then ask " + BotCommand.FREE_SPACE + " once more."));
-        remarks.add(Plan.AFTERWARDS + Refilling.advice(now.seen()));
-        return remarks;
+                .forEach(down -> remarks.add(
+                        Remark.Kind.AFTERWARDS,
+                        down.where() + " keeps its full database. When it is"
+                                + " back, it can raise the alarm again. Then ask " + BotCommand.FREE_SPACE
+                                + " once more."));
+        remarks.add(Remark.Kind.AFTERWARDS, Refilling.advice(now.seen()));
+        return remarks.build();
     }
 
-    private List<String> shrinking(Pauses pauses) {
-        var remarks = new ArrayList<String>();
+    private Remarks shrinking(Pauses pauses) {
+        var remarks = new Remarks.Builder();
         if (health.isFull()) {
-            remarks.add(Plan.CAUSE + "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
+            remarks.add(Remark.Kind.CAUSE, "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
         }
         if (compacts) {
             KeyLoss.in(now.seen())
@@ -164,18 +176,23 @@ final class Freeing {
         leftToKubernetes().ifPresent(remarks::add);
         remarks.addAll(pauses.remarks());
         remarks.addAll(pauses.leftOut());
-        return remarks;
+        return remarks.build();
     }
 
     /// No refusal, because deleting keys and then compacting is how a full database is emptied.
-    private static String destroying(KeyLoss loss) {
-        return Plan.DELETED_KEYS + (loss.before().keys() - loss.history().now().keys())
-                + " keys that were deleted after revision " + loss.before().revision()
-                + " can still be read from etcd's history, and not after this plan. "
-                + loss.snapshot()
-                        .map(snapshot -> "The last snapshot before that has revision " + snapshot.revision() + ".")
-                        .orElse("I have no snapshot from before that.")
-                + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".";
+    private static Remark destroying(KeyLoss loss) {
+        return Remark.of(
+                Remark.Kind.DELETED_KEYS,
+                "This plan destroys deleted keys. "
+                        + (loss.before().keys() - loss.history().now().keys())
+                        + " keys that were deleted after revision "
+                        + loss.before().revision()
+                        + " can still be read from etcd's history, and not after this plan. "
+                        + loss.snapshot()
+                                .map(snapshot ->
+                                        "The last snapshot before that has revision " + snapshot.revision() + ".")
+                                .orElse("I have no snapshot from before that.")
+                        + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".");
     }
 
     private List<Step> steps(Pauses pauses) {

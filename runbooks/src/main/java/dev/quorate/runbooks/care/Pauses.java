@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Action;
@@ -72,7 +73,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         if (!blocked.isEmpty()) {
             return refusals.no(
                     blocked.getFirst().host() + " is being defragmented, and I never block two members at once.",
-                    "Wait until it answers again, and do not restart it. Then ask again.");
+                    Remedy.beforeAskingAgain("Wait until it answers again, and do not restart it."));
         }
         if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
             return refusals.no("etcd 2 has no database file.", "There is nothing to do.");
@@ -88,7 +89,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
             return Optional.of(refusals.no(
                     "The alarm CORRUPT is raised. No database should be rewritten before it is known which one is"
                             + " right.",
-                    "Ask `diagnose`."));
+                    Remedy.diagnose()));
         }
         return BlockedMember.in(now.seen(), now.health()).stream()
                 .findFirst()
@@ -133,7 +134,8 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                         "The data disk of " + one.of().where() + " has " + Amounts.bytes(free)
                                 + " free. etcd writes a new file" + " before it deletes the old one, and needs "
                                 + (areSure ? "" : "more than ") + Amounts.bytes(needed) + " for that.",
-                        "Make room on that disk, but delete nothing in etcd's `member` directory. Then ask again."));
+                        Remedy.beforeAskingAgain(
+                                "Make room on that disk, but delete nothing in etcd's `member` directory.")));
     }
 
     private Optional<Refusal> probe(Pause one, Refusals refusals) {
@@ -158,8 +160,8 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                 .filter(_ -> row.in(version) && !now.health().isFull())
                 .map(_ -> refusals.no(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
-                        "First install the newest " + version.major() + "." + version.minor()
-                                + ", one member at a time. Then ask again."));
+                        Remedy.beforeAskingAgain("First install the newest " + version.major() + "." + version.minor()
+                                + ", one member at a time.")));
     }
 
     List<Step> steps() {

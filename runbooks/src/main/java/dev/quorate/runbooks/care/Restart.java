@@ -3,11 +3,11 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Obstacles;
-import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -50,14 +50,14 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure takes the place of `instead`.
-    static Refusal whileOneIsDown(PlanContext now, Refusals refusals, String why, String instead) {
+    static Refusal whileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
         return Findings.in(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
                 .filter(found -> now.health().voters().stream()
                         .anyMatch(voter -> !now.health().healthy(voter) && found.isOn(voter.address())))
                 .findFirst()
-                .map(cause -> refusals.no(why + " " + cause.summary(), FindingText.advice(cause)))
-                .orElseGet(() -> refusals.no(why, instead));
+                .map(cause -> refusals.no(why + " " + cause.summary(), Remedy.of(cause.cures())))
+                .orElseGet(() -> refusals.no(why, otherwise));
     }
 
     /// What "will it come back?" could not find out.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -70,7 +71,7 @@ public final class RestartMember implements Runbook {
                 .keeps(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
-                        .map(objection -> Restart.whileOneIsDown(now, refusals, objection.why(), objection.instead())))
+                        .map(objection -> Restart.whileOneIsDown(now, refusals, objection.why(), objection.remedy())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
@@ -85,7 +86,7 @@ public final class RestartMember implements Runbook {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
-                    "Ask " + BotCommand.replace(place.address()) + ", which sets that data aside.");
+                    Remedy.ask("A replacement sets that data aside.", BotCommand.replace(place.address())));
         }
         if (now.health().healthy(member)) {
             var restart = new Restart(now, member, place);
@@ -107,7 +108,7 @@ public final class RestartMember implements Runbook {
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
-                                "Ask " + BotCommand.replace(member.address()) + "."));
+                                Remedy.ask(BotCommand.replace(member.address()))));
     }
 
     private static String title(PlanContext now, Member member) {

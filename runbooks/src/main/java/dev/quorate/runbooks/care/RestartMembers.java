@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
@@ -74,12 +75,13 @@ public final class RestartMembers implements Runbook {
                         now,
                         refusals,
                         down.where() + " is down. I restart all members only while all are healthy.",
-                        "Bring it back first. To see why it is down, ask " + BotCommand.diagnose(down.address()) + "."))
+                        Remedy.byHand("Bring it back first. To see why it is down, ask "
+                                + BotCommand.diagnose(down.address()) + ".")))
                 .or(() -> Guard.objection(
                                 new Change.Stop(first.id()),
                                 now.health(),
                                 first.peerUrls().getFirst())
-                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                        .map(objection -> refusals.no(objection.why(), objection.remedy())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(order)));
     }
 

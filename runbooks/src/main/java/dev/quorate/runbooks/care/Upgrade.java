@@ -3,6 +3,7 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
@@ -89,7 +90,7 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
                 .collect(Collectors.joining(", "));
         return Optional.of(refusals.no(
                 "The hosts have different minor versions of etcd installed: " + installed + ".",
-                "Install the same one on all of them, without a restart. Then ask again."));
+                Remedy.beforeAskingAgain("Install the same one on all of them, without a restart.")));
     }
 
     List<String> remarks() {

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.cure;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// Gives the data back to the user that the unit runs as, as after a copy or a start by root, and starts the member.
-
 public final class FixOwner implements Runbook {
 
     @Override
@@ -54,7 +53,7 @@ public final class FixOwner implements Runbook {
                     .no(
                             "I see no file in " + host.place().data() + " on " + at
                                     + " whose owner keeps etcd from it.",
-                            "Ask " + BotCommand.diagnose(at) + "."));
+                            Remedy.diagnose(at)));
         }
         return Optional.of(host.place().unit().user())
                 .filter(_ -> host.serves())

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.plan.Action;
@@ -31,7 +32,6 @@ import java.util.stream.Collectors;
 
 /// Corrects a member's peer URL in the member list to the one that its unit advertises and listens on. etcd reads that
 /// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme changes.
-
 public final class FixPeerUrl implements Runbook {
 
     @Override
@@ -67,7 +67,7 @@ public final class FixPeerUrl implements Runbook {
                             ? member.where()
                                     + " is a learner, and some versions of etcd would make it a voter by that change."
                             : member.where() + " has never started, so it has no data to keep.",
-                    "Ask " + BotCommand.remove(member.id()) + ", then add its host again.");
+                    Remedy.ask("Remove it, and add its host again afterwards.", BotCommand.remove(member.id())));
         }
         return Whereabouts.of(now.seen(), now.health().id(), member)
                 .map(found -> found.peerUrl()
@@ -78,33 +78,35 @@ public final class FixPeerUrl implements Runbook {
                                 found.unit().name() + " on " + found.host()
                                         + " advertises no peer URL that it listens on and that other"
                                         + " hosts can use.",
-                                "Set initial-advertise-peer-urls and listen-peer-urls there, run"
-                                        + " `systemctl daemon-reload`, then ask again.")))
+                                Remedy.beforeAskingAgain("Set initial-advertise-peer-urls and listen-peer-urls there,"
+                                        + " and run `systemctl daemon-reload`."))))
                 .orElseGet(() -> refusals.no(
                         "I do not see exactly one host with the data of member " + member.id()
                                 + ", so I do not know its real address.",
-                        "If its host has a new address, put that into the cluster's `endpoints`, run"
-                                + " `systemctl reload quorate`, then ask again."));
+                        Remedy.beforeAskingAgain(
+                                "If its host has a new address, put that into the cluster's `endpoints`, and run"
+                                        + " `systemctl reload quorate`.")));
     }
 
     private static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Whereabouts found, Url url) {
         if (found.member().hasPeerUrl(url)) {
             return Optional.of(refusals.no(
                     "The member list and the settings on " + found.host() + " both say " + url + ".",
-                    "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls there"
-                            + " first. Then ask again."));
+                    Remedy.beforeAskingAgain(
+                            "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls"
+                                    + " there first.")));
         }
         if (found.unit().needsReload()) {
             return Optional.of(refusals.no(
                     "systemd on " + found.host() + " has not read the changed files of "
                             + found.unit().name() + ".",
-                    "Run `systemctl daemon-reload` there, then ask again."));
+                    Remedy.beforeAskingAgain("Run `systemctl daemon-reload` there.")));
         }
         if (!url.address().equals(found.host())
                 && now.seen().facts(url.address()).isPresent()) {
             return Optional.of(refusals.no(
                     "The settings on " + found.host() + " advertise " + url + ", which is another host.",
-                    "Correct initial-advertise-peer-urls on " + found.host() + ", then ask again."));
+                    Remedy.beforeAskingAgain("Correct initial-advertise-peer-urls on " + found.host() + ".")));
         }
         if (now.health().healthy(found.member())
                 && found.member().voter()
@@ -119,7 +121,7 @@ public final class FixPeerUrl implements Runbook {
                 .withPeerUrl(url)
                 .map(other -> refusals.no(
                         "Member " + other.id() + " has " + url + " in the member list.",
-                        "Ask `diagnose` to see which of the two entries is wrong."))
+                        Remedy.unlessDiagnosed("Ask `diagnose` to see which of the two entries is wrong.")))
                 .or(() -> new DataGuards(refusals, now).keeps(found.host()));
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
@@ -54,7 +55,6 @@ import java.util.stream.Stream;
 /// A member's host that is to be repaired so that its etcd starts from the data that it has, with or without a quorum.
 ///
 /// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are enough
-
 record HostRepair(
         Ask ask,
         ClusterState seen,
@@ -87,7 +87,7 @@ record HostRepair(
         if (!stray.canRejoin() || !Named.member(now).equals(new Target.One(stray.member()))) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own. " + stray.words(),
-                    "Ask " + BotCommand.diagnose(stray.host()) + " first.");
+                    Remedy.unlessDiagnosed("Ask " + BotCommand.diagnose(stray.host()) + " first."));
         }
         return EtcdHost.at(
                 stray.host(),
@@ -165,7 +165,7 @@ record HostRepair(
                                 "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
                                         + " data is on "
                                         + place.address() + ".",
-                                "Start nothing, and ask `diagnose`.")));
+                                Remedy.diagnose().withCaution("Start nothing."))));
     }
 
     /// Prefers the id on record. An etcd on an empty folder may have made up another one.
@@ -220,14 +220,14 @@ record HostRepair(
                 && place.unit().running()) {
             return Optional.of(refusals.no(
                     "The cluster has a quorum with members that do not answer me, and " + at() + " may be one of them.",
-                    "Stop nothing, and ask `diagnose`."));
+                    Remedy.diagnose().withCaution("Stop nothing.")));
         }
         return Copies.growing(seen).stream()
                 .findFirst()
                 .map(host -> refusals.no(
                         "The data on " + host
                                 + " grew while I read it. So the cluster has a quorum, and only I cannot reach it.",
-                        "Stop nothing, and ask `diagnose`."));
+                        Remedy.diagnose().withCaution("Stop nothing.")));
     }
 
     private Optional<Refusal> parked() {
@@ -235,8 +235,8 @@ record HostRepair(
                 .filter(unit -> unit.isPod() && !unit.startsAtBoot())
                 .map(_ -> refusals.no(
                         "The manifest of etcd on " + at() + " is outside kubelet's folder.",
-                        "On " + at() + ": `systemctl stop kubelet`, then `mv -n " + Container.PARKED + " "
-                                + Container.MANIFEST + "`, which starts nothing. Then ask again."));
+                        Remedy.beforeAskingAgain("On " + at() + ": `systemctl stop kubelet`, then `mv -n "
+                                + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing.")));
     }
 
     Address at() {
@@ -271,7 +271,7 @@ record HostRepair(
                 .findFirst()
                 .map(mount -> refusals.no(
                         "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
-                        "Ask " + BotCommand.mountDisk(at()) + "."));
+                        Remedy.ask(BotCommand.mountDisk(at()))));
     }
 
     StartVerdict startVerdict() {

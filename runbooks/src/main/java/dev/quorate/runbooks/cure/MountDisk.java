@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 
 /// Mounts the data disk as the host itself has it configured, and starts the member from it. What is on the disk is
 /// only known after the mount, so the run compares it then.
-
 public final class MountDisk implements Runbook {
 
     @Override
@@ -69,7 +69,7 @@ public final class MountDisk implements Runbook {
                         .no(
                                 "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
                                         + host.place().data() + ".",
-                                "Ask " + BotCommand.diagnose(at) + "."));
+                                Remedy.diagnose(at)));
     }
 
     private static Optional<Refusal> detached(HostRepair host) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// Hands the leadership to a chosen voter, as when the leader has a slow disk or its host is due for maintenance.
-
 public final class MoveLeader implements Runbook {
 
     @Override
@@ -80,16 +80,16 @@ public final class MoveLeader implements Runbook {
         }
         if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
             return Optional.of(
-                    refusals.no("Only the leader can hand over, and it does not answer me.", "Ask `diagnose`."));
+                    refusals.no("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
         }
         return Guard.objection(
                         new Change.MoveLeader(now.health().leader(), next.id()),
                         now.health(),
                         next.peerUrls().getFirst())
-                .map(objection -> refusals.no(objection.why(), objection.instead()))
+                .map(objection -> refusals.no(objection.why(), objection.remedy()))
                 .or(() -> otherData(now, next)
                         .map(different -> refusals.no(
-                                "The members hold different data: " + different.words() + ".", different.instead())));
+                                "The members hold different data: " + different.words() + ".", different.remedy())));
     }
 
     /// A leader sends its own database to members that lag, so one with other data must not lead.

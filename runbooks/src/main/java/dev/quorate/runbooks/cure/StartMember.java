@@ -2,6 +2,7 @@ package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 
 /// Starts a member that is stopped, or that systemd has given up. Unlike `restart member` it stops no running member,
 /// so it also works without a quorum.
-
 public final class StartMember implements Runbook {
 
     @Override
@@ -55,16 +55,17 @@ public final class StartMember implements Runbook {
                         .no(
                                 "etcd runs on " + at + " already.",
                                 host.serves()
-                                        ? "To restart it, ask " + BotCommand.restart(at) + "."
-                                        : "Ask " + BotCommand.diagnose(at) + " to see why it does not serve."));
+                                        ? Remedy.ask("You can restart it.", BotCommand.restart(at))
+                                        : Remedy.unlessDiagnosed(
+                                                "Ask " + BotCommand.diagnose(at) + " to see why it does not serve.")));
     }
 
     private static Optional<Refusal> barred(HostRepair host) {
         return switch (host.startVerdict()) {
             case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
             case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().forStart(unsafe));
-            case StartVerdict.Unknown(var why, var instead) ->
-                Optional.of(host.refusals().no(why, instead));
+            case StartVerdict.Unknown(var why, var remedy) ->
+                Optional.of(host.refusals().no(why, remedy));
         };
     }
 
@@ -76,7 +77,7 @@ public final class StartMember implements Runbook {
                                 "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
                                         + ", and etcd runs as "
                                         + host.place().unit().user() + ".",
-                                "Ask " + BotCommand.fixOwner(host.at()) + "."));
+                                Remedy.ask(BotCommand.fixOwner(host.at()))));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.runbooks.steps.HostWarnings;
@@ -36,7 +37,7 @@ final class Growth {
         return JoiningHost.notAProxy(joining.place()).isEmpty()
                 ? refusals.no(
                         host + " is a proxy: its data directory holds `proxy`.",
-                        "Ask " + BotCommand.promoteProxy(host) + ".")
+                        Remedy.ask(BotCommand.promoteProxy(host)))
                 : plan.apply(joining);
     }
 

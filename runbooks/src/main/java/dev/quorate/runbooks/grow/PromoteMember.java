@@ -60,6 +60,6 @@ public final class PromoteMember implements Runbook {
 
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Url url) {
         return Guard.objection(new Change.Promote(url), now.health(), url)
-                .map(objection -> refusals.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.remedy()));
     }
 }

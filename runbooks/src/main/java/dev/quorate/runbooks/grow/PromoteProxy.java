@@ -3,6 +3,7 @@ package dev.quorate.runbooks.grow;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -46,7 +47,9 @@ public final class PromoteProxy implements Runbook {
                 joining -> JoiningHost.notAProxy(joining.place())
                         .<Planned>map(why -> refusals.no(
                                 why,
-                                "For a host that was never a member, ask " + BotCommand.add(address, now.seen()) + "."))
+                                Remedy.ask(
+                                        "A host that was never a member is added instead.",
+                                        BotCommand.add(address, now.seen()))))
                         .orElseGet(() -> Growth.plan(
                                 now,
                                 "promote proxy " + address + " in " + now.ask().cluster(),

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -76,28 +77,30 @@ public final class MoveMember implements Runbook {
         var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
         var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
         if (upgrade.isPresent()) {
-            return refusals.no(upgrade.get().why(), upgrade.get().instead());
+            return refusals.no(upgrade.get().why(), upgrade.get().remedy());
         }
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
                     ? refusals.no(
                             old.where() + " is a learner and has no vote to move.",
-                            "Ask " + BotCommand.remove(old.address()) + ", then " + BotCommand.add(address, now.seen())
-                                    + ".")
+                            Remedy.ask("Remove it.", BotCommand.remove(old.address()))
+                                    .then("Then add the new host.", BotCommand.add(address, now.seen())))
                     : refusals.no(
                             old.where() + " is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
                                             : "unknown")
                                     + ".",
-                            "Ask " + BotCommand.diagnose(old.address()) + ". If it is dead for good, ask "
-                                    + BotCommand.replace(old.address(), address) + ".");
+                            Remedy.ask(BotCommand.diagnose(old.address()))
+                                    .or(
+                                            "If it is dead for good, give its place to the new host.",
+                                            BotCommand.replace(old.address(), address)));
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
-                    "Ask " + BotCommand.add(address, now.seen()) + ". When that is done, ask "
-                            + BotCommand.remove(old.address()) + ".");
+                    Remedy.ask("Add the new host.", BotCommand.add(address, now.seen()))
+                            .then("When that is done, remove the old member.", BotCommand.remove(old.address())));
         }
         var hands = ByHand.of(now.seen(), refusals);
         if (hands.isPresent()) {
@@ -126,9 +129,9 @@ public final class MoveMember implements Runbook {
                 .map(refusals::forCause)
                 .orElseGet(() -> refusals.no(
                         "A move is to another host.",
-                        "To give the member another address on this host, write that into its listen and advertise"
-                                + " URLs. Then ask "
-                                + BotCommand.fixPeerUrl(member.address()) + "."));
+                        Remedy.byHand("To give the member another address on this host, write that into its listen"
+                                        + " and advertise URLs.")
+                                .then("Then correct the member list.", BotCommand.fixPeerUrl(member.address()))));
     }
 
     private static Plan plan(PlanContext now, Member old, EtcdHost place, Joining joining) {

@@ -7,11 +7,14 @@ import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -51,8 +54,8 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 : Optional.of(refusals.no(
                         role() + ", so only its database can be used, and I cannot read that.",
                         unit.running()
-                                ? "Run `" + unit.stopCommand() + "` on " + at() + ". Then ask again."
-                                : "Delete nothing, and ask " + BotCommand.diagnose(at()) + "."));
+                                ? Remedy.beforeAskingAgain("Run `" + unit.stopCommand() + "` on " + at() + ".")
+                                : Remedy.diagnose(at()).withCaution("Delete nothing.")));
     }
 
     /// A member that starts alone applies its whole log.
@@ -67,9 +70,8 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                                 role() + ", so only its database can be used. That lacks " + log.words()
                                         + ". The member on " + voter.place().address()
                                         + " has them, and would keep them.",
-                                "Ask "
-                                        + BotCommand.recover(voter.place().address())
-                                                .losing(lost()) + ".")));
+                                Remedy.ask(BotCommand.recover(voter.place().address())
+                                        .losing(lost())))));
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.
@@ -125,8 +127,9 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 .orElse(List.of(step));
     }
 
-    private List<String> remarks(NewCluster anew, Genesis genesis) {
-        var remarks = new ArrayList<>(loss());
+    private Remarks remarks(NewCluster anew, Genesis genesis) {
+        var remarks = new Remarks.Builder();
+        remarks.addAll(loss());
         remarks.add(role() + ", which etcd cannot start alone. I restore its database as a new cluster of"
                 + " one. Data of the v2 API is not restored.");
         remarks.add("Survivors, most data first: "
@@ -140,31 +143,40 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                 + " start with its old data again."));
         cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
         remarks.addAll(anew.bootWarnings());
-        remarks.add(Plan.AFTERWARDS + "Restart every client that has a watch cache, such as kube-apiserver. " + at()
-                + " is the only member."
-                + (others().isEmpty()
-                        ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
-                        : " To bring the others back, ask "
-                                + BotCommand.add(
-                                        others().stream().map(EtcdHost::address).toList(), cluster.seen()) + "."));
+        remarks.add(
+                Remark.Kind.AFTERWARDS,
+                "Restart every client that has a watch cache, such as kube-apiserver. " + at()
+                        + " is the only member."
+                        + (others().isEmpty()
+                                ? " Ask " + BotCommand.DIAGNOSE + " how to add more."
+                                : " To bring the others back, ask "
+                                        + BotCommand.add(
+                                                others().stream()
+                                                        .map(EtcdHost::address)
+                                                        .toList(),
+                                                cluster.seen())
+                                        + "."));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
-        return remarks;
+        return remarks.build();
     }
 
-    private List<String> loss() {
+    private Remarks loss() {
         var loss = "Writes that never reached " + at() + " will be lost. ";
         var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
         return UnappliedLog.of(chosen)
                 .map(log -> log.isEmpty()
-                        ? List.of(loss + Plan.keepingAllWrites(at().value()) + ", up to revision " + revision() + ".")
-                        : List.of(
+                        ? new Remarks(List.of(Remark.about(
+                                at().value(),
+                                Remark.Kind.KEEPS_ALL_WRITES,
+                                loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".")))
+                        : Remarks.ofTexts(List.of(
                                 kept,
                                 "WARNING: The database on " + at() + " is behind its log. It lacks " + log.words()
-                                        + ", which will be lost too. The log is moved aside, not deleted."))
-                .orElseGet(() -> List.of(
+                                        + ", which will be lost too. The log is moved aside, not deleted.")))
+                .orElseGet(() -> Remarks.ofTexts(List.of(
                         kept + " Writes that are only in its log will be lost too. I cannot count them, because "
-                                + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log.")));
+                                + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log."))));
     }
 
     private long revision() {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Split;
 import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.plan.Ask;
@@ -54,7 +55,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
             var best = split.candidates().getFirst();
             return Optional.of(refusals.no(
                     "I see no data to keep on " + side.names() + ". The sides are " + describeAll() + ".",
-                    "Ask " + new LastResort(seen()).recovery(best.source()) + "."));
+                    Remedy.ask(new LastResort(seen()).recovery(best.source()))));
         }
         return split.sides().stream()
                 .flatMap(one -> unstoppable(one, refusals).or(() -> foreign(one, refusals)).stream())
@@ -77,8 +78,8 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                         view.endpoint()
                                 + " answers, and I do not find its data and its unit on that host. So I could"
                                 + " not stop it.",
-                        "If it belongs to another cluster, take it out of `endpoints` in my configuration."
-                                + " Otherwise stop it by hand. Then ask again."));
+                        Remedy.beforeAskingAgain("If it belongs to another cluster, take it out of `endpoints` in my"
+                                + " configuration. Otherwise stop it by hand.")));
     }
 
     /// A wrong endpoint looks like a side too, and its cluster must not lose a member.
@@ -93,7 +94,8 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                 ? Optional.of(refusals.no(
                         one.names() + " has a quorum with " + String.join(" and ", unseen)
                                 + ", which my configuration does not name.",
-                        "If that is another cluster, correct `endpoints`. Otherwise add those hosts. Then ask again."))
+                        Remedy.beforeAskingAgain(
+                                "If that is another cluster, correct `endpoints`. Otherwise add those hosts.")))
                 : Optional.empty();
     }
 

@@ -17,6 +17,8 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -265,10 +267,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         .isEmpty();
     }
 
-    private List<String> remarks(List<Step> steps) {
-        var remarks = new ArrayList<String>();
+    private Remarks remarks(List<Step> steps) {
+        var remarks = new Remarks.Builder();
 
-        remarks.add("Writes that never reached " + at() + " will be lost. " + discarded());
+        remarks.add(loss());
         remarks.addAll(keptSide()
                 .map(KeptSide::remarks)
                 .orElseGet(() -> List.of("Survivors, most data first: "
@@ -313,7 +315,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
-        return remarks;
+        return remarks.build();
     }
 
     /// A lower revision does not mean that the chosen member has all of the other's writes.
@@ -377,16 +379,23 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
     }
 
-    private String discarded() {
-        if (commitsLog()) {
-            return Plan.keepingAllWrites(at().value()) + ", even unacknowledged ones.";
+    private Remark loss() {
+        var loss = "Writes that never reached " + at() + " will be lost. ";
+        if (commitsLog() || chosen.end().filter(end -> end.uncommitted() == 0).isPresent()) {
+            return Remark.about(
+                    at().value(),
+                    Remark.Kind.KEEPS_ALL_WRITES,
+                    loss + "All writes on " + at() + " are kept"
+                            + (commitsLog() ? ", even unacknowledged ones." : "."));
         }
-        return chosen.end()
-                .map(end -> end.uncommitted() == 0
-                        ? Plan.keepingAllWrites(at().value()) + "."
-                        : "Up to " + end.uncommitted() + (end.uncommitted() == 1 ? " entry" : " entries")
-                                + " at the end of its own log will be lost too.")
-                .orElse("I cannot tell how much of the log on " + at() + " is discarded.");
+        return Remark.of(
+                Remark.Kind.NOTE,
+                loss
+                        + chosen.end()
+                                .map(end ->
+                                        "Up to " + end.uncommitted() + (end.uncommitted() == 1 ? " entry" : " entries")
+                                                + " at the end of its own log will be lost too.")
+                                .orElse("I cannot tell how much of the log on " + at() + " is discarded."));
     }
 
     private boolean isOld() {

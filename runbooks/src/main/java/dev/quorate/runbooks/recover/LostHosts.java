@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -30,7 +31,7 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
         if (cluster.places().isEmpty()) {
             return Optional.of(refusals.no(
                     "I reach no host that has etcd's unit. The hosts are " + cluster.hostList() + ".",
-                    "Make at least one of them reachable, with etcd's unit installed. Then ask again."));
+                    Remedy.beforeAskingAgain("Make at least one of them reachable, with etcd's unit installed.")));
         }
         var gone = ofMembers();
         var isOne = gone.size() == 1;
@@ -40,12 +41,16 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
                         "I cannot reach " + listed(gone) + ", so I can only restore "
                                 + cluster.places().size() + " of the "
                                 + (cluster.places().size() + gone.size()) + " members.",
-                        (isOne
-                                        ? "Make it reachable and ask again, because it may have newer data. If it is"
-                                                + " off and stays off, ask "
-                                        : "Make them reachable and ask again, because they may have newer data. If they"
-                                                + " are off and stay off, ask ")
-                                + BotCommand.restore(snapshot).losing(gone) + "."));
+                        Remedy.byHand(
+                                        isOne
+                                                ? "Make it reachable and ask again, because it may have newer data."
+                                                : "Make them reachable and ask again, because they may have newer"
+                                                        + " data.")
+                                .or(
+                                        isOne
+                                                ? "If it is off and stays off, restore without it."
+                                                : "If they are off and stay off, restore without them.",
+                                        BotCommand.restore(snapshot).losing(gone))));
     }
 
     List<String> remarks() {

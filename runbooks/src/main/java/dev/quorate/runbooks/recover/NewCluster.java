@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Action;
@@ -61,7 +62,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                 .or(() -> Genesis.of(token(), founders()).map(plan))
                 .orElseGet(() -> refusals.no(
                         "Two hosts have the same peer URL or would get the same name.",
-                        "Correct their settings, then ask again."));
+                        Remedy.beforeAskingAgain("Correct their settings.")));
     }
 
     private Optional<Refusal> refusal(Refusals refusals) {
@@ -72,7 +73,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
         if (unowned.isPresent()) {
             return Optional.of(refusals.no(
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
-                    "Run it from a unit, or end that process. Then ask again."));
+                    Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
         }
         var version = version();
         return places.stream()
@@ -90,7 +91,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                         place.address()
                                 + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
                                 + " /opt/bin. I need it to restore a " + source.kind() + ".",
-                        "Install it there, in the same version as etcd. Then ask again."));
+                        Remedy.beforeAskingAgain("Install it there, in the same version as etcd.")));
     }
 
     /// Restores and starts all founders, which must be fenced, have no data, and have the source.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.detect.Obstacles;
@@ -100,8 +101,9 @@ public final class RecoverCluster implements Runbook {
                         "If it may hold data that the others have lost, run `"
                                 + one.place().unit().stopCommand()
                                 + "` there. Then ask again, and I compare the data."))
-                .orElseGet(
-                        () -> refusals.no(why, "Ask `health` to see which member is down, and what to do about it."));
+                .orElseGet(() -> refusals.no(
+                        why,
+                        Remedy.unlessDiagnosed("Ask `health` to see which member is down, and what to do about it.")));
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
@@ -137,24 +139,24 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    "Ask "
-                            + new LastResort(cluster.seen())
-                                    .recovery(best.place().address()) + ".");
+                    Remedy.ask(
+                            new LastResort(cluster.seen()).recovery(best.place().address())));
         }
         if (chosen.isEmpty()) {
             return refusals.no(
                     named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
                             ? withoutSurvivors(cluster)
-                            : "Survivors, most data first: "
-                                    + String.join(
-                                            "; ",
-                                            survivors.stream()
-                                                    .map(Survivor::holds)
-                                                    .toList()) + ". Ask "
-                                    + new LastResort(cluster.seen())
+                            : Remedy.ask(
+                                    "Survivors, most data first: "
+                                            + String.join(
+                                                    "; ",
+                                                    survivors.stream()
+                                                            .map(Survivor::holds)
+                                                            .toList()) + ".",
+                                    new LastResort(cluster.seen())
                                             .recovery(
-                                                    survivors.getFirst().place().address()) + ".");
+                                                    survivors.getFirst().place().address())));
         }
         if (survivors.size() == 1
                 && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
@@ -207,13 +209,15 @@ public final class RecoverCluster implements Runbook {
                 : together;
     }
 
-    private static String withoutSurvivors(LostCluster cluster) {
+    private static Remedy withoutSurvivors(LostCluster cluster) {
         return cluster.unreached().isEmpty()
-                ? "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost. Ask" + " "
-                        + BotCommand.RESTORE_LATEST + "."
-                : "No host that I reach holds any. Bring the others back if you can: they may have the only data that"
-                        + " is left. Otherwise ask `restore cluster`, which loses the writes since that"
-                        + " snapshot.";
+                ? Remedy.ask(
+                        "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost.",
+                        BotCommand.RESTORE_LATEST)
+                : Remedy.byHand(
+                        "No host that I reach holds any. Bring the others back if you can: they may have the only data"
+                                + " that is left. Otherwise ask `restore cluster`, which loses the writes since that"
+                                + " snapshot.");
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
@@ -239,10 +243,10 @@ public final class RecoverCluster implements Runbook {
                                         + chosen.place().address() + ": " + more.amount() + ", against "
                                         + chosen.amount()
                                         + ".",
-                                "Ask "
-                                        + new LastResort(start.cluster().seen())
-                                                .recovery(more.place().address()) + ". If its data turns out to be"
-                                        + " unusable, rename its `member` directory, keep it, and ask again."))
+                                Remedy.ask(new LastResort(start.cluster().seen())
+                                                .recovery(more.place().address()))
+                                        .then("If its data turns out to be unusable, rename its `member`"
+                                                + " directory, keep it, and ask again.")))
                 .orElseGet(start::plan);
     }
 
@@ -252,11 +256,12 @@ public final class RecoverCluster implements Runbook {
         return refusals.no(
                 "I cannot compare the data: " + chosen.line() + ", and "
                         + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
-                unit.running()
-                        ? "Run `" + unit.stopCommand() + "` on " + at
-                                + ", which serves no clients now. Then ask again, and I can read its log."
-                        : "It may have the newest data, so inspect its log first. If the log is unreadable, rename its"
-                                + " `member` directory, keep it, and ask again.");
+                Remedy.beforeAskingAgain(
+                        unit.running()
+                                ? "Run `" + unit.stopCommand() + "` on " + at
+                                        + ", which serves no clients now, so that I can read its log."
+                                : "It may have the newest data, so inspect its log first. If the log is unreadable,"
+                                        + " rename its `member` directory, and keep it."));
     }
 
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
@@ -271,7 +276,7 @@ public final class RecoverCluster implements Runbook {
                 mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
                         + started.getFirst().place().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
-                        + " clock skew. Do not move any `member` directory. If you cannot fix one of them, stop etcd"
+                        + " clock skew. Delete nothing. If you cannot fix one of them, stop etcd"
                         + " on all of them and ask again. Then I can compare their data.");
     }
 

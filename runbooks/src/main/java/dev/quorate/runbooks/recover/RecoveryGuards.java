@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.HostGuards;
@@ -71,7 +72,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         : refusals.no(
                                 address + " is named after `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
-                                "Leave it out of `lost`, or correct it. Then ask again."));
+                                Remedy.beforeAskingAgain("Leave it out of `lost`, or correct it.")));
     }
 
     private Optional<Refusal> foreign() {
@@ -108,8 +109,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .findFirst()
                 .map(place -> refusals.no(
                         "The manifest of etcd on " + place.address() + " is outside kubelet's folder.",
-                        "On " + place.address() + ": `systemctl stop kubelet`, then `mv -n " + Container.PARKED + " "
-                                + Container.MANIFEST + "`, which starts nothing. Then ask again."));
+                        Remedy.beforeAskingAgain("On " + place.address() + ": `systemctl stop kubelet`, then `mv -n "
+                                + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing.")));
     }
 
     /// A member that answers without a quorum is alive and must be stopped. If its host cannot be worked on, nobody
@@ -123,7 +124,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         view.endpoint()
                                 + " answers, so etcd still runs there. I cannot work on its host, so I could not stop"
                                 + " it.",
-                        "Make its host reachable for me (see `health`), or switch it off and ask again."));
+                        Remedy.beforeAskingAgain("Make its host reachable for me (see `health`), or switch it off.")));
     }
 
     /// Refuses an etcd 2 unit whose program does not report its version. The steps for one generation would fail on
@@ -138,8 +139,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                 "No member answers, and I cannot tell which version of etcd the unit "
                                         + place.unit().name() + " on " + place.address()
                                         + " would start. etcd 2 and 3 are recovered in different ways.",
-                                "Make sure that its binary is called etcd or etcd2 and answers `--version`."
-                                        + " Then ask again."))
+                                Remedy.beforeAskingAgain(
+                                        "Make sure that its binary is called etcd or etcd2 and answers `--version`.")))
                 : Optional.empty();
     }
 
@@ -153,9 +154,10 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                                 + one.log().cluster())
                                         .collect(Collectors.joining(", "))
                                 + ".",
-                        "Delete nothing. Find out which id belongs to this cluster, from an old log of etcd."
-                                + " Check that the other host has the right disk and belongs in my configuration."
-                                + " Then ask again."))
+                        Remedy.beforeAskingAgain(
+                                "Delete nothing. Find out which id belongs to this cluster, from an old log of"
+                                        + " etcd. Check that the other host has the right disk and belongs in my"
+                                        + " configuration.")))
                 : Optional.empty();
     }
 
@@ -176,7 +178,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                         .map(one -> one.place().address().value())
                                         .collect(Collectors.joining(", "))
                                 + ".",
-                        "One of them is a copy. Find out which, and move its `member` directory away. Then ask"
-                                + " again."));
+                        Remedy.beforeAskingAgain(
+                                "One of them is a copy. Find out which, and move its `member` directory away.")));
     }
 }

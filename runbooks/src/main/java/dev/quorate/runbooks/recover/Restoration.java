@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -110,9 +111,9 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 1800);
     }
 
-    private List<String> remarks(NewCluster anew, Genesis genesis) {
+    private Remarks remarks(NewCluster anew, Genesis genesis) {
 
-        var remarks = new ArrayList<String>();
+        var remarks = new Remarks.Builder();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
                 + snapshot.ageInWords(cluster.seen().at()) + ", revision " + snapshot.revision() + Doubts.keys(snapshot)
                 + ".");
@@ -132,7 +133,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         remarks.addAll(new LostHosts(ask, cluster, refusals).remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
-        return remarks;
+        return remarks.build();
     }
 
     /// Whether the serving cluster is known to have all of this member's data, so that the card's figures include it.

@@ -5,9 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.detect.Figures;
-import dev.quorate.core.plan.Plan;
-import java.util.ArrayList;
-import java.util.List;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import java.util.Optional;
 
 /// What a restore means for logins: it brings back the snapshot's users and passwords. A snapshot that locks the bot
@@ -30,8 +29,9 @@ record RestoredLogin(Snapshot snapshot) {
                                 "WARNING: " + why + ". Clients also need the passwords from the time of the snapshot.");
     }
 
-    List<String> remarks() {
-        var remarks = new ArrayList<>(warning().stream().toList());
+    Remarks remarks() {
+        var remarks = new Remarks.Builder();
+        remarks.addAll(warning().stream().toList());
         if (!admitsBot()) {
             remarks.add(
                     "I start all members without logging in, so I cannot verify their health or compare their data.");
@@ -41,10 +41,12 @@ record RestoredLogin(Snapshot snapshot) {
                     .forEach(kind -> remarks.add("WARNING: The snapshot has a " + kind
                             + " alarm, which I cannot disarm without a login. etcd refuses writes"
                             + " until you run `etcdctl alarm disarm`."));
-            remarks.add(Plan.AFTERWARDS + "etcd has the users and passwords of the snapshot. " + cure() + " Then ask "
-                    + BotCommand.HEALTH + ".");
+            remarks.add(
+                    Remark.Kind.AFTERWARDS,
+                    "etcd has the users and passwords of the snapshot. " + cure() + " Then ask " + BotCommand.HEALTH
+                            + ".");
         }
-        return remarks;
+        return remarks.build();
     }
 
     private Optional<String> lockout() {

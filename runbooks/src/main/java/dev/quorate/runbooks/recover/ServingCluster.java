@@ -8,18 +8,19 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 .map(host -> refusals.no(
                         "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
                                 + ".",
-                        "Keep etcd stopped there, and ask " + copies.remedy(host) + "."));
+                        copies.saving(host).withCaution("Keep etcd stopped there.")));
     }
 
     Optional<Refusal> refusal(Refusals refusals) {
@@ -50,7 +51,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
             return Optional.of(refusals.no(
                     "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
                             + " stopped.",
-                    "Stop nothing. Check the way from my host to their client ports, then ask again."));
+                    Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
         }
         return leftOut()
                 .filter(health::healthy)
@@ -58,8 +59,8 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 .map(member -> refusals.no(
                         "The member " + member.where() + " serves, and I find its data on no host that I can work on."
                                 + " So I could not stop it.",
-                        "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable. Then ask"
-                                + " again."))
+                        Remedy.beforeAskingAgain(
+                                "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
                 .or(() -> cluster.places().stream()
                         .filter(this::serves)
                         .flatMap(place -> Obstacles.toRestart(place.address(), seen()).stream())
@@ -80,16 +81,22 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         return new PlanContext(ask, seen(), health).backup();
     }
 
-    List<String> remarks(Snapshot snapshot) {
-        var remarks = new ArrayList<String>();
-        remarks.add(Plan.REVISIONS + health.revision() + " when I planned this; the snapshot has revision "
-                + snapshot.revision() + ".");
+    Remarks remarks(Snapshot snapshot) {
+        var remarks = new Remarks.Builder();
+        remarks.add(
+                Remark.Kind.REVISIONS,
+                "The cluster was at revision " + health.revision() + " when I planned this; the snapshot has revision "
+                        + snapshot.revision() + ".");
         remarks.add("The present data is moved aside on each host, not deleted. Until a majority has started from the"
                 + " snapshot, `abort` starts the present cluster again, with all its writes.");
-        remarks.add(Plan.SAVES_FIRST + "It is never `latest`, and lacks what clients write until etcd stops.");
-        remarks.add(Plan.AFTERWARDS + "Ask " + BotCommand.SAVE_SNAPSHOT
-                + ", so that `latest` is a snapshot of the restored cluster.");
-        milder(snapshot).ifPresent(remarks::add);
+        remarks.add(
+                Remark.Kind.SAVES_FIRST,
+                "I save a snapshot of the present data first. It is never `latest`, and lacks what clients write until"
+                        + " etcd stops.");
+        remarks.add(
+                Remark.Kind.AFTERWARDS,
+                "Ask " + BotCommand.SAVE_SNAPSHOT + ", so that `latest` is a snapshot of the restored cluster.");
+        milder(snapshot).ifPresent(words -> remarks.add(Remark.Kind.MILDER, words));
         cluster.places().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isOn(voter, place)))
                 .forEach(place -> remarks.add(
@@ -100,7 +107,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                         .noneMatch(member::isAt))
                 .forEach(member -> remarks.add("WARNING: I do not work on " + member.where()
                         + ", so that member is not in the restored cluster. Keep etcd stopped there."));
-        return remarks;
+        return remarks.build();
     }
 
     /// The engine names the milder cure of any other finding.
@@ -108,7 +115,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {
             return loss.filter(KeyLoss::isInHistory)
-                    .map(lost -> Plan.MILDER + "etcd's history still has the deleted keys at revision "
+                    .map(lost -> "etcd's history still has the deleted keys at revision "
                             + lost.before().revision() + ". Reading them needs no outage and loses no write; "
                             + BotCommand.DIAGNOSE + " shows how. The restore ends that history.");
         }
@@ -119,8 +126,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 ? " If only some keys are wrong, `etcdctl get KEY --rev=" + snapshot.revision()
                         + "` reads what the snapshot has, unless etcd has compacted that revision."
                 : " If only some keys are wrong, writing them again needs no outage.";
-        return Optional.of(Plan.MILDER + "I see nothing wrong with the cluster." + reading)
-                .filter(_ -> !isNeeded);
+        return Optional.of("I see nothing wrong with the cluster." + reading).filter(_ -> !isNeeded);
     }
 
     private Stream<Member> leftOut() {

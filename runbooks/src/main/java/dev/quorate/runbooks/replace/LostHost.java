@@ -1,8 +1,10 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -16,20 +18,17 @@ final class LostHost {
 
     static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
-        var elsewhere = Spares.in(now.seen()).stream()
-                        .findFirst()
-                        .map(spare -> "ask " + BotCommand.replace(at, spare) + ".")
-                        .orElse("put a new host into my configuration, and ask again.")
-                + " Without a new host, ask " + BotCommand.remove(at) + " now and `add member` later.";
+
         return switch (now.seen().host(Succession.hostOf(member)).orElse(null)) {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.no(
                         "I cannot work on " + at + ": " + host.why() + ".",
-                        host.instead()
-                                + " If it has a new address, put that into the cluster's `endpoints`. If it is gone"
-                                + " for good, "
-                                + elsewhere));
+                        elsewhere(
+                                now,
+                                at,
+                                host.instead() + " If it has a new address, put that into the cluster's `endpoints`.",
+                                "If it is gone for good")));
             case HostView.Reached(_, _, var facts)
             when facts.owner() instanceof HostView.Nobody(var why) ->
                 Optional.of(refusals.no(
@@ -37,12 +36,26 @@ final class LostHost {
                         now.seen().hosts().stream()
                                         .flatMap(host -> host.unit().stream())
                                         .anyMatch(HostView.UnitFacts::isPod)
-                                ? "If the manifest was only moved, put it back. After `kubeadm reset`, ask "
-                                        + BotCommand.remove(at) + ", then run `kubeadm join --control-plane` there."
-                                : "Install the unit there without starting it, then ask again. If etcd was taken off"
-                                        + " that host for good, "
-                                        + elsewhere));
+                                ? Remedy.byHand("If the manifest was only moved, put it back.")
+                                        .or("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
+                                        .then("Then run `kubeadm join --control-plane` there.")
+                                : elsewhere(
+                                        now,
+                                        at,
+                                        "Install the unit there without starting it, then ask again.",
+                                        "If etcd was taken off that host for good")));
             case null, default -> Optional.empty();
         };
+    }
+
+    private static Remedy elsewhere(PlanContext now, Address at, String repair, String ifLost) {
+        return Spares.in(now.seen()).stream()
+                .findFirst()
+                .map(spare -> Remedy.byHand(repair)
+                        .or(ifLost + ", give its place to " + spare + ".", BotCommand.replace(at, spare)))
+                .orElse(Remedy.byHand(repair + " " + ifLost + ", put a new host into my configuration, and ask again."))
+                .or(
+                        "Without a new host, remove the lost member now, and use `add member` later.",
+                        BotCommand.remove(at));
     }
 }

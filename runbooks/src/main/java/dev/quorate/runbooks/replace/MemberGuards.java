@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.Learners;
@@ -51,25 +52,22 @@ final class MemberGuards {
         if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
             return no(
-                    failed, failed.where() + " answers and votes, but " + different.words() + ".", different.instead());
+                    failed, failed.where() + " answers and votes, but " + different.words() + ".", different.remedy());
         }
         var sick = health.voters().stream()
                 .filter(member -> !health.healthy(member))
                 .map(Member::where)
                 .toList();
-        return no(
-                failed,
-                failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.",
-                sick.isEmpty()
-                        ? elsewhere(now)
-                        : "The one in trouble is " + String.join(", ", sick) + ". Ask "
-                                + BotCommand.diagnose(new Address(sick.getFirst())) + ".");
-    }
-
-    private static String elsewhere(PlanContext now) {
-        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
-                ? "But " + different.words() + ". " + different.instead()
-                : "Every voter is healthy. Ask `health` to see them.";
+        var why = failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.";
+        if (!sick.isEmpty()) {
+            return no(
+                    failed,
+                    why + " The one in trouble is " + String.join(", ", sick) + ".",
+                    Remedy.diagnose(new Address(sick.getFirst())));
+        }
+        return DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
+                ? no(failed, why + " But " + different.words() + ".", different.remedy())
+                : no(failed, why, Remedy.byHand("Every voter is healthy. Ask `health` to see them."));
     }
 
     private static Optional<Refusal> learner(Member failed) {
@@ -77,8 +75,8 @@ final class MemberGuards {
                 ? no(
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
-                        "If it answers, ask " + BotCommand.promote(failed.address()) + ". If nobody needs it, ask" + " "
-                                + BotCommand.remove(failed.address()) + ".")
+                        Remedy.ask("If it answers, promote it.", BotCommand.promote(failed.address()))
+                                .or("If nobody needs it, remove it.", BotCommand.remove(failed.address())))
                 : Optional.empty();
     }
 
@@ -89,8 +87,8 @@ final class MemberGuards {
                 ? no(
                         failed,
                         failed.where() + " does not answer me, yet the others still follow it as their leader.",
-                        "Check the network between my host and " + failed.where()
-                                + ". If it really died, the others elect a new leader within seconds. Then ask again.")
+                        Remedy.beforeAskingAgain("Check the network between my host and " + failed.where()
+                                + ". If it really died, the others elect a new leader within seconds."))
                 : Optional.empty();
     }
 
@@ -108,12 +106,14 @@ final class MemberGuards {
                 failed,
                 "Another voter is in trouble too: " + other.where() + ", " + why + ". Only "
                         + health.quorum().tally() + ", and etcd adds no member while two voters are down.",
-                (other.started()
-                                ? "Bring " + other.where() + " back first."
-                                : "Start etcd on " + other.where() + " first.")
-                        + " If both are lost, ask "
-                        + BotCommand.replace(List.of(failed.address(), other.address()), List.of())
-                        + ". To go on without " + other.where() + ", ask " + BotCommand.remove(other.address()) + ".");
+                Remedy.byHand(
+                                other.started()
+                                        ? "Bring " + other.where() + " back first."
+                                        : "Start etcd on " + other.where() + " first.")
+                        .or(
+                                "If both are lost, replace them in one plan.",
+                                BotCommand.replace(List.of(failed.address(), other.address()), List.of()))
+                        .or("To go on without " + other.where() + ", remove it.", BotCommand.remove(other.address())));
     }
 
     private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
@@ -124,8 +124,9 @@ final class MemberGuards {
                 .flatMap(other -> no(
                         failed,
                         other.where() + " also holds different data from the majority.",
-                        "Stop etcd on " + other.where() + " and ask " + BotCommand.remove(other.address())
-                                + ". Then ask again."));
+                        Remedy.byHand("Stop etcd on " + other.where() + ".")
+                                .then("Then remove it.", BotCommand.remove(other.address()))
+                                .thenAskAgain()));
     }
 
     private static Optional<Refusal> guarded(PlanContext now, Member failed) {
@@ -135,14 +136,15 @@ final class MemberGuards {
         var removal = moving
                 ? Optional.<Guard.Objection>empty()
                 : Guard.objection(new Change.RemoveMember(failed.id()), health, url);
-        return removal.flatMap(objection -> no(failed, objection.why(), objection.instead()))
+        return removal.flatMap(objection -> no(failed, objection.why(), objection.remedy()))
                 .or(() -> objectionToRejoin(now, failed, url)
                         .flatMap(objection -> no(
                                 failed,
                                 "A new member could not join in its place. " + objection.why(),
-                                "Ask " + BotCommand.remove(failed.address())
-                                        + " instead. Once that obstacle is gone, `add member` brings"
-                                        + " the host back.")));
+                                Remedy.ask(
+                                        "Remove it instead. Once that obstacle is gone, `add member` brings the host"
+                                                + " back.",
+                                        BotCommand.remove(failed.address())))));
     }
 
     /// Checks that the successor could be added. Otherwise the member is not removed.
@@ -151,8 +153,8 @@ final class MemberGuards {
         return Guard.objection(now.adding(url), hasOtherData(now, failed) ? left.disarmed() : left, url);
     }
 
-    private static Optional<Refusal> no(Member member, String why, String instead) {
-        return Optional.of(refusals(member).no(why, instead));
+    private static Optional<Refusal> no(Member member, String why, Remedy remedy) {
+        return Optional.of(refusals(member).no(why, remedy));
     }
 
     static Refusals refusals(Member member) {

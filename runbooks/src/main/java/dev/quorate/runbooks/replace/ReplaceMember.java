@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -126,7 +127,9 @@ public final class ReplaceMember implements Runbook {
         return refusals.no(
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
-                "Ask " + BotCommand.remove(member.id()) + ", then `add member` for " + member.where() + ".");
+                Remedy.ask(
+                        "Remove the entry, and use `add member` for " + member.where() + " afterwards.",
+                        BotCommand.remove(member.id())));
     }
 
     private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
@@ -158,7 +161,7 @@ public final class ReplaceMember implements Runbook {
                 "replace member " + joining.place().address() + " in "
                         + now.ask().cluster(),
                 List.of(joining.place().focus()),
-                Remarks.of(now, failed, joining.place()),
+                ReplacementRemarks.of(now, failed, joining.place()),
                 steps);
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
@@ -106,27 +107,28 @@ public final class ReplaceMembers implements Runbook {
     private static Optional<Refusal> notDead(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
         if (member.learner()) {
-            return Optional.of(refusals.no(
-                    at + " is a learner and has no vote to replace.", "Ask " + BotCommand.remove(at) + "."));
+            return Optional.of(
+                    refusals.no(at + " is a learner and has no vote to replace.", Remedy.ask(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
             return Optional.of(refusals.no(
                     at + " answers, and this plan is for dead members.",
                     hosts.size() == 1 && now.health().healthy(member)
-                            ? "Ask " + BotCommand.move(at, now.hostNamed(hosts.getFirst()))
-                                    + ". That adds the new host first."
-                            : "Ask " + BotCommand.diagnose(at) + "."));
+                            ? Remedy.ask(
+                                    "A move adds the new host first.",
+                                    BotCommand.move(at, now.hostNamed(hosts.getFirst())))
+                            : Remedy.diagnose(at)));
         }
         if (now.leads(member)) {
             return Optional.of(refusals.no(
-                    at + " does not answer me, but the others follow it as their leader.",
-                    "Ask " + BotCommand.diagnose(at) + "."));
+                    at + " does not answer me, but the others follow it as their leader.", Remedy.diagnose(at)));
         }
         return member.started() && !RemoveMember.mayHaveBeenAsked(now, member)
                 ? Optional.of(refusals.no(
                         "No endpoint in my configuration is at " + at + ", so it may be alive.",
-                        "Add it to the cluster's `endpoints`, run `systemctl reload quorate`, then ask again."))
+                        Remedy.beforeAskingAgain(
+                                "Add it to the cluster's `endpoints`, and run `systemctl reload quorate`.")))
                 : Optional.empty();
     }
 
@@ -149,25 +151,24 @@ public final class ReplaceMembers implements Runbook {
                     left,
                     member.peerUrls().getFirst());
             if (objection.isPresent()) {
-                return objection.map(found -> refusals.no(found.why(), found.instead()));
+                return objection.map(found -> refusals.no(found.why(), found.remedy()));
             }
             left = left.without(member.id());
         }
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? Optional.of(refusals.no(
-                        "The healthy members hold different data: " + different.words() + ".", different.instead()))
+                        "The healthy members hold different data: " + different.words() + ".", different.remedy()))
                 : Optional.empty();
     }
 
     private static Refusal withoutLogin(Refusals refusals, List<Member> dead) {
+        var remedy = Remedy.of(List.of());
+        for (var member : dead) {
+            remedy = remedy.then("Remove " + member.where() + ".", BotCommand.remove(member.address()));
+        }
         return refusals.no(
                 "I have no SSH login for this cluster, so I cannot start a new member.",
-                "Ask "
-                        + dead.stream()
-                                .map(member ->
-                                        BotCommand.remove(member.address()).toString())
-                                .collect(Collectors.joining(" and "))
-                        + ". Then `add member` prints the commands for a new host.");
+                remedy.then("Then `add member` prints the commands for a new host."));
     }
 
     private static Optional<Refusal> unconfigured(PlanContext now, Refusals refusals, Address host) {

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.replace;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
@@ -42,7 +42,7 @@ record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
         if (!stray.canRejoin()) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
-                    "Delete nothing, and ask " + BotCommand.diagnose(stray.host()) + ".");
+                    Remedy.diagnose(stray.host()).withCaution("Delete nothing."));
         }
         var url = member.peerUrls().getFirst();
         return EtcdHost.at(stray.host(), stray.rest(), refusals, place -> {
@@ -97,7 +97,7 @@ record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
                 seen.fingerprint(),
                 plan.start(),
                 plan.focus(),
-                plan.remarks(),
+                plan.typedRemarks(),
                 plan.steps());
     }
 }

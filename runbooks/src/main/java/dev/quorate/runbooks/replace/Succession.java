@@ -77,7 +77,7 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
         var url = member.peerUrls().getFirst();
         return LostHost.refusal(now, refusals, member)
                 .or(() -> Guard.objection(later.adding(url), later.health(), url)
-                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                        .map(objection -> refusals.no(objection.why(), objection.remedy())))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
                         url.address(),

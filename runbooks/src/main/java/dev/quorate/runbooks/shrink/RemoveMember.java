@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -135,7 +136,7 @@ public final class RemoveMember implements Runbook {
                         new Change.RemoveMember(member.id()),
                         health,
                         member.peerUrls().getFirst())
-                .map(objection -> refusals.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.remedy()));
     }
 
     private static Planned onHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
@@ -177,14 +178,15 @@ public final class RemoveMember implements Runbook {
                             "etcd on " + member.where()
                                     + " is running, and I cannot work on its host. etcd would keep running there after"
                                     + " the removal.",
-                            "Make its host reachable for me (see `health`), or stop etcd there and ask again."));
+                            Remedy.beforeAskingAgain(
+                                    "Make its host reachable for me (see `health`), or stop etcd there.")));
         }
         return member.started() && !mayHaveBeenAsked(now, member)
                 ? refusals.no(
                         "No endpoint in my configuration is at " + member.where()
                                 + ". So I cannot ask that member, and it may be alive.",
-                        "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`), then ask"
-                                + " again.")
+                        Remedy.beforeAskingAgain(
+                                "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`)."))
                 : plan(now, member, Optional.empty());
     }
 

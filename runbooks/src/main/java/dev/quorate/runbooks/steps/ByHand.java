@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Split;
@@ -96,8 +97,11 @@ public final class ByHand {
     public Refusal move(Member old, Address to) {
         return refusals.no(
                 WHY,
-                "Ask " + BotCommand.add(to.value(), to) + ", then " + BotCommand.remove(old.address())
-                        + ". For each I print the commands to type.");
+                Remedy.ask(
+                                "It takes two steps, and for each I print the commands to type. First add the new"
+                                        + " host.",
+                                BotCommand.add(to.value(), to))
+                        .then("Then remove the old member.", BotCommand.remove(old.address())));
     }
 
     public Refusal remove(PlanContext now, Member member) {
@@ -154,7 +158,7 @@ public final class ByHand {
                                 best.endpoint().host() + " is at "
                                         + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
                                         + ".",
-                                "Ask " + BotCommand.recover(best.endpoint().address()) + ".")));
+                                Remedy.ask(BotCommand.recover(best.endpoint().address())))));
     }
 
     /// In a split, people have chosen the side, and the others' revisions do not matter.
@@ -204,7 +208,7 @@ public final class ByHand {
         if (seats.isEmpty() || seats.size() + lost.size() != all.size()) {
             return refusals.no(
                     "`lost` must name some of the members, each once: " + hosts(all) + ".",
-                    "Correct it, then ask again.");
+                    Remedy.beforeAskingAgain("Correct it."));
         }
         var list = seats.stream().map(seat -> seat.name() + "=" + seat.peer()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + Stamp.suffix(seen);

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,11 +56,10 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                 .or(() -> refusals.because(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),
                         "I cannot find etcd's data in any folder of the host " + place.address() + ".",
-                        "Do not stop that container: its data may be deleted with it. Ask " + BotCommand.SAVE_SNAPSHOT
-                                + " first. Then"
-                                + " mount a"
-                                + " folder"
-                                + " at " + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member."));
+                        Remedy.ask("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
+                                .then("Then mount a folder at "
+                                        + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member.")
+                                .withCaution("Do not stop that container: its data may be deleted with it.")));
     }
 
     private Optional<Refusal> because(boolean holds, String what, String line) {
@@ -67,6 +67,6 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                 holds,
                 (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
                         + what + ".",
-                "Write " + line + ", run `systemctl daemon-reload`, then ask again.");
+                Remedy.beforeAskingAgain("Write " + line + ", and run `systemctl daemon-reload`."));
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.HostCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,7 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
     private Overrides.Made unfit(String why) {
         return new Overrides.Unfit(refusals.no(
                 unit.name() + " on " + at + " " + why + ".",
-                "Write the container's command as `etcd --name=NAME --initial-cluster=LIST ...`, then ask again."));
+                Remedy.beforeAskingAgain(
+                        "Write the container's command as `etcd --name=NAME --initial-cluster=LIST ...`.")));
     }
 }

@@ -38,9 +38,10 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return refusals.because(
                 Copies.isUnique(copies.standing(host)),
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                "Do not start etcd there" + stopping(host) + ". Ask " + copies.remedy(host)
-                        + " to bring its data back. To give that data up instead, move " + directory(host)
-                        + "/member away yourself and ask again.");
+                copies.saving(host)
+                        .then("To give that data up instead, move " + directory(host)
+                                + "/member away yourself and ask again.")
+                        .withCaution("Do not start etcd there" + stopping(host) + "."));
     }
 
     private Refusal unsure(Copies copies, Address host) {
@@ -68,7 +69,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && !hasLess(leaves, different)
                 ? Optional.of(refusals.no(
-                        "Healthy members hold different data: " + different.words() + ".", different.instead()))
+                        "Healthy members hold different data: " + different.words() + ".", different.remedy()))
                 : Optional.empty();
     }
 

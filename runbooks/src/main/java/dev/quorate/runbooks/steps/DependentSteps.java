@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -59,7 +60,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                                 last(plan, at, Effects::stops),
                                 last(plan, at, Effects::runsUnit)))
                         .toList());
-        return plan.with(pass.steps()).remarking(pass.risk()).remarking(pass.afterwards());
+        return plan.with(pass.steps()).noting(pass.risk()).noting(pass.afterwards());
     }
 
     private static int last(Plan plan, Address at, Predicate<Effects> which) {
@@ -114,7 +115,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                 START_SECONDS);
     }
 
-    private List<String> risk() {
+    private List<Remark> risk() {
         var sentences = new ArrayList<String>();
         sentences.addAll(about(Host::leftStopped, units -> units + " will stop with etcd, and stay stopped."));
         sentences.addAll(about(
@@ -136,14 +137,16 @@ record DependentSteps(Plan plan, List<Host> hosts) {
         sentences.addAll(about(
                 host -> plan.onlyClears() ? host.dependents().startingEtcd() : List.of(),
                 units -> "Without a mask, any restart of " + units + " starts etcd there, even if that is not safe."));
-        return sentences.isEmpty() ? List.of() : List.of(Plan.DEPENDENTS + String.join(" ", sentences));
+        return sentences.isEmpty()
+                ? List.of()
+                : List.of(Remark.of(Remark.Kind.DEPENDENTS, String.join(" ", sentences)));
     }
 
     /// Nothing tells a unit that a person has stopped from one that a crash or an earlier run took down.
-    private List<String> afterwards() {
+    private List<Remark> afterwards() {
         var remarks = new ArrayList<>(about(
                 host -> host.endsWithoutEtcd() ? host.dependents().startingEtcd() : List.of(),
-                units -> Plan.AFTERWARDS + "Remove the dependency on etcd from " + units
+                units -> "Remove the dependency on etcd from " + units
                         + ", unless etcd is to rejoin there. etcd stays masked, so a unit that requires it"
                         + " cannot restart. After a reboot, such a unit starts etcd without data."));
         remarks.addAll(about(
@@ -152,9 +155,10 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                                 && unit.kind() == Kind.DAEMON
                                 && !unit.isUp()
                                 && (unit.enabled() || unit.state() == State.FAILED)),
-                units -> Plan.AFTERWARDS + "Start " + units
-                        + " yourself, if needed. I start no unit that was down before this plan."));
-        return remarks;
+                units -> "Start " + units + " yourself, if needed. I start no unit that was down before this plan."));
+        return remarks.stream()
+                .map(words -> Remark.of(Remark.Kind.AFTERWARDS, words))
+                .toList();
     }
 
     /// Returns one sentence for all hosts with the same units.

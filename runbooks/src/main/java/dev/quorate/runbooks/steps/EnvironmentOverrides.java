@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.HostCheck;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,9 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
                     unit.name() + " on " + at
                             + " gives the member a name that would have to be quoted. I cannot write such a"
                             + " name into its settings safely.",
-                    "Set ETCD_NAME or --name there to a name of letters, digits, dots and dashes. Run"
-                            + " `systemctl daemon-reload`, then ask again."));
+                    Remedy.beforeAskingAgain(
+                            "Set ETCD_NAME or --name there to a name of letters, digits, dots and dashes. Run"
+                                    + " `systemctl daemon-reload`.")));
         }
         var settings = bootstrap.settings();
         var named = unit.memberName().equals(bootstrap.name());
@@ -68,12 +70,11 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
                                         ? "the text of its `sh -c`."
                                         : "a variable that its ExecStart names.")
                                 + " I have to change them for one start, and cannot do that there.",
-                        "Take " + String.join(", ", left) + " out of there, and write "
+                        Remedy.beforeAskingAgain("Take " + String.join(", ", left) + " out of there, and write "
                                 + left.stream()
                                         .map(flag -> "`Environment=\"" + Bootstrap.variable(flag) + "=VALUE\"`")
                                         .collect(Collectors.joining(", "))
-                                + " with the same value into a drop-in (`systemctl edit " + unit.name()
-                                + "`). Then ask again."));
+                                + " with the same value into a drop-in (`systemctl edit " + unit.name() + "`).")));
     }
 
     private Overrides.Made made(SortedMap<String, String> settings, List<String> unset, List<String> arguments) {

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.UnitUrls;
@@ -70,7 +71,7 @@ public final class HostGuards {
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
                         + " MiB free. The backup of its data needs " + needed / MIB + " MiB.",
-                "Free space there, or choose another host that holds data. Then ask again.");
+                Remedy.beforeAskingAgain("Free space there, or choose another host that holds data."));
     }
 
     /// Returns the largest size that an answering member reports, or else the size of the newest snapshot.
@@ -85,7 +86,7 @@ public final class HostGuards {
         return refusals.because(
                 unit.masked(),
                 unit.name() + " on " + host.address() + " is masked, so I cannot read its settings.",
-                "Run `" + Mask.lift(unit) + "` there, which starts nothing. Then ask again.");
+                Remedy.beforeAskingAgain("Run `" + Mask.lift(unit) + "` there, which starts nothing."));
     }
 
     /// This is the only directory that takes precedence over the one with our mask.
@@ -94,7 +95,8 @@ public final class HostGuards {
                 unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
                 unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
                         + ". A runtime mask has no effect there, so etcd could start in the middle of the repair.",
-                "On that host, move the file to /etc/systemd/system, run `systemctl daemon-reload`, then ask again.");
+                Remedy.beforeAskingAgain(
+                        "On that host, move the file to /etc/systemd/system, and run `systemctl daemon-reload`."));
     }
 
     private Optional<Refusal> needsReload() {
@@ -103,8 +105,8 @@ public final class HostGuards {
                 "The files of " + unit.name() + " on " + host.address()
                         + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
                         + " are not in the plan.",
-                "On that host, check the changes with `systemctl cat " + unit.name()
-                        + "`. If they are right, run `systemctl daemon-reload`, then ask again.");
+                Remedy.beforeAskingAgain("On that host, check the changes with `systemctl cat " + unit.name()
+                        + "`. If they are right, and run `systemctl daemon-reload`."));
     }
 
     /// A forgotten force-new-cluster throws out every other member at the next restart, wherever it is set.
@@ -116,8 +118,9 @@ public final class HostGuards {
                 .map(one -> refusals.no(
                         "force-new-cluster is still set on " + one.address()
                                 + ": its next restart would throw every other member out.",
-                        "On that host, take the setting out (look for 98-force-new-cluster.conf), run `systemctl"
-                                + " daemon-reload`, then ask again."));
+                        Remedy.beforeAskingAgain(
+                                "On that host, take the setting out (look for 98-force-new-cluster.conf), and run"
+                                        + " `systemctl daemon-reload`.")));
     }
 
     /// Checks every host and directory: a drop-in of ours in /etc would hide the one that we write to /run.
@@ -133,7 +136,8 @@ public final class HostGuards {
     private Refusal leftover(HostView where, HostView.DropIn file) {
         return refusals.no(
                 "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
-                "On that host, read the file and delete it. Run `systemctl daemon-reload` there, then ask again.");
+                Remedy.beforeAskingAgain(
+                        "On that host, read the file and delete it. Run `systemctl daemon-reload` there."));
     }
 
     /// Checks that the data directory can be set aside as a whole.
@@ -154,19 +158,21 @@ public final class HostGuards {
                     "etcd on " + host.address() + " keeps its WAL in " + log.get()
                             + ", which I cannot set aside together with its data. I can move a separate WAL"
                             + " only if it has a subfolder of its own, and only for etcd 3.",
-                    "On " + host.address()
-                            + ", stop etcd and move the WAL into such a subfolder, for example /wal/etcd. Set"
-                            + " `ETCD_WAL_DIR=/wal/etcd`, then ask again."));
+                    Remedy.beforeAskingAgain("On " + host.address()
+                            + ", stop etcd and move the WAL into such a subfolder, for example"
+                            + " /wal/etcd. Set `ETCD_WAL_DIR=/wal/etcd`.")));
         }
         var data = host.facts().data();
         return refusals.because(
                 data.isEmpty() || !data.get().path().startsWith("/"),
                 "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
-                host.facts().symptoms().scriptFlags().isEmpty()
-                        ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now, if"
-                                + " there is any. Then ask again."
-                        : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a drop-in, and"
-                                + " take any --data-dir out of " + unit.script() + ". Then ask again.");
+                Remedy.beforeAskingAgain(
+                        host.facts().symptoms().scriptFlags().isEmpty()
+                                ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now,"
+                                        + " if there is any."
+                                : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a"
+                                        + " drop-in, and take any --data-dir out of "
+                                        + unit.script() + "."));
     }
 
     /// Checks that the unit's settings serve this cluster's endpoint on the host. Two clusters may share hosts, and we
@@ -183,8 +189,9 @@ public final class HostGuards {
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                 + ", but the endpoint in my configuration is " + endpoint
                                 + ". The unit may belong to another cluster.",
-                        "If it does, repair this member by hand: I support one etcd per host. If not, make the endpoint"
-                                + " and the unit's advertise-client-urls agree, then ask again."));
+                        Remedy.beforeAskingAgain(
+                                "If it does, repair this member by hand: I support one etcd per host. If not,"
+                                        + " make the endpoint and the unit's advertise-client-urls agree.")));
     }
 
     /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A
@@ -210,8 +217,8 @@ public final class HostGuards {
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member
                                 + ". It is the wrong host, the wrong disk or an old copy.",
-                        "Do not delete or move that data. Check that " + host.address()
-                                + " is the right host and has the right disk mounted, then ask again."));
+                        Remedy.beforeAskingAgain("Do not delete that data. Before you move it, check that "
+                                + host.address() + " is the right host and has the right disk mounted.")));
     }
 
     /// Checks that this unit runs the member that the others know at `peer`. A stopped unit was found only by its
@@ -225,8 +232,10 @@ public final class HostGuards {
                                         + " may not be this member's unit. Its data directory has no write-ahead log,"
                                         + " and the unit "
                                         + problem + ".",
-                                "If another unit ran this member, repair it by hand. If not, correct the settings of "
-                                        + unit.name() + ", run `systemctl daemon-reload`, then ask again."));
+                                Remedy.beforeAskingAgain(
+                                        "If another unit ran this member, repair it by hand. If not, correct the"
+                                                + " settings of "
+                                                + unit.name() + ", and run `systemctl daemon-reload`.")));
     }
 
     /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
@@ -248,8 +257,9 @@ public final class HostGuards {
                 .flatMap(HostView.DataDirectory::wal)
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ". A new member must start without data.",
-                        "Find out whose data this is. If a removed member left it, move its `member` directory"
-                                + " away, then ask again."));
+                        Remedy.beforeAskingAgain(
+                                "Find out whose data this is. If a removed member left it, move its `member`"
+                                        + " directory away.")));
     }
 
     private String holdsLogOf(HostView.WalIdentity wal) {
@@ -275,7 +285,7 @@ public final class HostGuards {
                 .map(installed -> refusals.no(
                         "etcd " + installed + " is installed on " + host.address() + ", but the cluster runs " + running
                                 + ". A repair must not mix minor versions.",
-                        "Install " + running + " there, then ask again."));
+                        Remedy.beforeAskingAgain("Install " + running + " there.")));
     }
 
     /// During an upgrade a member may join with either version. One is under way if another member runs the new

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,7 @@ public final class HostWarnings {
     /// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
     public static List<String> of(ClusterState seen, Optional<Address> survivor) {
         var remarks = new ArrayList<>(DataGuards.remarks(seen, survivor));
-        remarks.addAll(new KeptCopies(seen).stranded());
+
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }

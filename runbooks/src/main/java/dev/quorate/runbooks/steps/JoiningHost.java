@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -37,9 +38,10 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         "A member is at " + address + " already"
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
-                                ? "Choose a host that is not a member. If the member there has failed, ask "
-                                        + BotCommand.replace(address) + "."
-                                : "Ask " + BotCommand.remove(member.id()) + " first, then ask again."));
+                                ? Remedy.byHand("Choose a host that is not a member.")
+                                        .or("If the member there has failed, replace it.", BotCommand.replace(address))
+                                : Remedy.ask("Remove that entry first.", BotCommand.remove(member.id()))
+                                        .thenAskAgain()));
     }
 
     /// A cluster grows from one voter to two only through a learner. A voter counts once it is added, and until it
@@ -50,7 +52,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 "The cluster has one voter, and etcd " + now.version()
                         + " has no learners. Adding a second voter would block all writes until it starts, and could"
                         + " not be undone.",
-                "Upgrade etcd to 3.4 or later, where a second member joins as a learner. Then ask again.");
+                Remedy.beforeAskingAgain("Upgrade etcd to 3.4 or later, where a second member joins as a learner."));
     }
 
     /// Growing is not a repair: every voter must be healthy first, and no learner may be pending.
@@ -63,8 +65,10 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
             return Optional.of(refusals.no(
                     "A voter is in trouble: " + String.join(", ", sick) + ". Only "
                             + now.health().quorum().tally() + ", and I add a member only when all are.",
-                    "Bring " + sick.getFirst() + " back first. If its host is gone for good, ask "
-                            + BotCommand.replace(new Address(sick.getFirst()), address) + "."));
+                    Remedy.byHand("Bring " + sick.getFirst() + " back first.")
+                            .or(
+                                    "If its host is gone for good, give its place to " + address + ".",
+                                    BotCommand.replace(new Address(sick.getFirst()), address))));
         }
         var url = now.peerUrlAt(address);
         var learner = new Learners(now, refusals).forgotten();
@@ -72,7 +76,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
             return learner;
         }
         return Guard.objection(now.adding(url), now.health(), url)
-                .map(objection -> refusals.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.remedy()));
     }
 
     private Planned on(EtcdHost place, Optional<String> name, Function<Joining, Planned> plan) {
@@ -105,9 +109,10 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         return ListenUrls.problem(place.unit(), address, now.peerUrlAt(address), clientUrl())
                 .map(problem -> refusals.no(
                         place.unit().name() + " on " + address + " " + problem + ".",
-                        "Correct its settings; `quorate render " + now.ask().cluster() + " NAME " + address
+                        Remedy.beforeAskingAgain("Correct its settings; `quorate render "
+                                + now.ask().cluster() + " NAME " + address
                                 + "` on my host prints right ones. Run `systemctl daemon-reload` on " + address
-                                + ", then ask again."));
+                                + ".")));
     }
 
     /// A permanent proxy setting would apply at every start. A proxy by discovery stops being one without discovery.
@@ -118,7 +123,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .map(mode -> refusals.no(
                         "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
                                 + mode + ".",
-                        "Take that setting out, run `systemctl daemon-reload`, then ask again."));
+                        Remedy.beforeAskingAgain("Take that setting out, and run `systemctl daemon-reload`.")));
     }
 
     private Url clientUrl() {

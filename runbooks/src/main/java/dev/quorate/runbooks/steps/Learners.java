@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -31,7 +32,7 @@ public record Learners(PlanContext now, Refusals refusals) {
                 .map(learner -> refusals.no(
                         "There is a learner at " + learner.where() + ": " + state(learner)
                                 + ". I change one member at a time.",
-                        instead(learner)));
+                        remedy(learner)));
     }
 
     /// Returns why the learner cannot be promoted yet, and what helps.
@@ -39,7 +40,7 @@ public record Learners(PlanContext now, Refusals refusals) {
         return isInSync(learner)
                 ? Optional.empty()
                 : Optional.of(refusals.no(
-                        "The learner " + learner.where() + " is not ready: " + state(learner) + ".", instead(learner)));
+                        "The learner " + learner.where() + " is not ready: " + state(learner) + ".", remedy(learner)));
     }
 
     public static Check inSync(Member learner) {
@@ -109,20 +110,23 @@ public record Learners(PlanContext now, Refusals refusals) {
         return isInSync(learner) ? "it has caught up, but was never promoted" : "it has not caught up yet";
     }
 
-    private String instead(Member learner) {
+    private Remedy remedy(Member learner) {
         var removal = BotCommand.remove(learner.id());
         if (!learner.started()) {
-            return "If somebody is adding it right now, let them start etcd there. If nobody is, ask " + removal
-                    + ". Then ask again.";
+            return Remedy.byHand("If somebody is adding it right now, let them start etcd there.")
+                    .or("If nobody is, remove it.", removal)
+                    .thenAskAgain();
         }
         if (!now.health().healthy(learner)) {
-            return "If nobody needs that learner, ask " + removal + ". Otherwise bring it back: "
-                    + BotCommand.diagnose(learner.address()) + " says why it is down.";
+            return Remedy.byHand("Bring it back: " + BotCommand.diagnose(learner.address()) + " says why it is down.")
+                    .or("If nobody needs that learner, remove it.", removal);
         }
         var promotion = BotCommand.promote(learner.address());
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
-                ? "Ask " + promotion + ": that makes " + healthy + " healthy voters at once. Then ask again."
-                : "Wait a little, then ask " + promotion + ". A learner does not affect the quorum.";
+                ? Remedy.ask("Its promotion makes " + healthy + " healthy voters at once.", promotion)
+                        .thenAskAgain()
+                : Remedy.byHand("Wait a little. A learner does not affect the quorum.")
+                        .then("Then promote it.", promotion);
     }
 }

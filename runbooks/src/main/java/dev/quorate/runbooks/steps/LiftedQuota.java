@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Refusal;
@@ -75,14 +76,15 @@ public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, lon
                 .or(() -> refusals.because(
                         !defragmentsItself() && etcdctl().isEmpty(),
                         why + "I need etcdctl on that host to defragment it.",
-                        "Put the etcdctl of etcd " + version + " into /usr/local/bin on " + at + ". Then ask again."))
+                        Remedy.beforeAskingAgain(
+                                "Put the etcdctl of etcd " + version + " into /usr/local/bin on " + at + ".")))
                 .or(() -> new ScriptGuards(refusals, place)
                         .againstChanging(settings().keySet()))
                 .or(() -> refusals.because(
                         free < needed,
                         "The disk of " + at + " has " + Amounts.bytes(free) + " free. The new member needs "
                                 + Amounts.bytes(needed) + ", because it may replay the whole raft log.",
-                        "Free space there. Then ask again."));
+                        Remedy.beforeAskingAgain("Free space there.")));
     }
 
     String remark() {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.HostCheck;
@@ -68,12 +69,13 @@ public final class ManifestCopies {
                         !copy.rival().sameData() && !copy.unit().running(),
                         copy.words() + ", with another data directory than etcd.yaml. I cannot tell which of the two"
                                 + " holds the member's data.",
-                        "Delete neither directory. Keep the manifest with the data that etcd used last as "
-                                + Container.MANIFEST + ", and move the other one out of that folder. Then ask again.")
+                        Remedy.beforeAskingAgain(
+                                "Delete neither directory. Keep the manifest with the data that etcd used last as "
+                                        + Container.MANIFEST + ", and move the other one out of that folder."))
                 .or(() -> refusals.because(
                         !copy.rival().canBeMoved(),
                         copy.words() + ", with a name that I cannot use in a command.",
-                        "Move it out of that folder, which may restart etcd. Then ask again."));
+                        Remedy.beforeAskingAgain("Move it out of that folder, which may restart etcd.")));
     }
 
     /// The file goes back only where the undo of the later steps stops kubelet again. The gate judges a start by

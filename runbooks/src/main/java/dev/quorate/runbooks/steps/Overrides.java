@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Planned;
@@ -176,7 +177,7 @@ public record Overrides(
         return new Unfit(refusals.no(
                 unit.name() + " on " + at + " reads a configuration file that I could not read: "
                         + unit.setting("ETCD_CONFIG_FILE").orElseThrow() + ".",
-                "Put that file back or make it readable, or correct its path in the unit. Then ask again."));
+                Remedy.beforeAskingAgain("Put that file back or make it readable, or correct its path in the unit.")));
     }
 
     static Unfit unfit(Refusals refusals, Address at, HostView.UnitFacts unit, String why) {

@@ -19,6 +19,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -85,22 +86,32 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.
     public Plan plan(String title, List<HostFocus> places, List<String> words, List<Step> changes) {
+        return plan(title, places, Remarks.ofTexts(words), changes);
+    }
+
+    public Plan plan(String title, List<HostFocus> places, Remarks words, List<Step> changes) {
         var steps = new ArrayList<>(changes);
         var healthy = forecast(changes).last().healthy();
         if (healthy > 1) {
             steps.add(VerifySteps.sameData(ask, healthy));
         }
-        var remarks = new ArrayList<>(words);
+        var remarks = new Remarks.Builder();
+        remarks.addAll(words);
         if (healthy > 1) {
             VerifySteps.cost(seen).ifPresent(remarks::add);
         }
-        return planWithoutComparison(title, places, remarks, steps);
+        return planWithoutComparison(title, places, remarks.build(), steps);
     }
 
     /// For steps that leave the members as they are.
     public Plan planWithoutComparison(String title, List<HostFocus> places, List<String> words, List<Step> steps) {
+        return planWithoutComparison(title, places, Remarks.ofTexts(words), steps);
+    }
+
+    public Plan planWithoutComparison(String title, List<HostFocus> places, Remarks words, List<Step> steps) {
         var focus = new ArrayList<>(places);
-        var remarks = new ArrayList<>(words);
+        var remarks = new Remarks.Builder();
+        remarks.addAll(words);
         if (generation() == Generation.V2) {
             backedUp(steps)
                     .filter(place ->
@@ -117,7 +128,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 Fingerprint.of(seen),
                 Arithmetic.of(health),
                 focus,
-                remarks,
+                remarks.build(),
                 steps);
     }
 

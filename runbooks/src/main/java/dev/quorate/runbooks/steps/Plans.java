@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
@@ -10,6 +11,7 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,7 +38,18 @@ public final class Plans {
     /// the gate is asked about each start.
     public static Planned reviewed(ClusterState seen, Planned planned) {
         var whole = ManifestCopies.on(seen, planned);
-        return whole instanceof Plan plan ? new StartReview(seen, DependentSteps.on(seen, plan)).planned() : whole;
+        return whole instanceof Plan plan
+                ? new StartReview(seen, DependentSteps.on(seen, withStrandedWrites(seen, plan))).planned()
+                : whole;
+    }
+
+    private static Plan withStrandedWrites(ClusterState seen, Plan plan) {
+        return plan.typedRemarks().has(Remark.Kind.STRANDED_WRITES)
+                ? plan
+                : plan.noting(new KeptCopies(seen)
+                        .stranded().stream()
+                                .map(words -> Remark.of(Remark.Kind.STRANDED_WRITES, words))
+                                .toList());
     }
 
     /// Refuses if no voter is healthy, if etcd 2 and 3 are mixed, or if no backup of etcd 2 can be made.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
@@ -24,12 +25,21 @@ import java.util.stream.Collectors;
 public record Refusals(String what) {
     private static final int MOST_CAUSES = 4;
 
+    public Refusal no(String why, Remedy remedy) {
+        return new Refusal(what, why, remedy);
+    }
+
+    /// For a remedy that holds no command which asks for a plan.
     public Refusal no(String why, String instead) {
-        return new Refusal(what, why, instead);
+        return no(why, Remedy.byHand(instead));
+    }
+
+    Optional<Refusal> because(boolean holds, String why, Remedy remedy) {
+        return holds ? Optional.of(no(why, remedy)) : Optional.empty();
     }
 
     Optional<Refusal> because(boolean holds, String why, String instead) {
-        return holds ? Optional.of(no(why, instead)) : Optional.empty();
+        return because(holds, why, Remedy.byHand(instead));
     }
 
     public static Refusals nothingFor(Ask ask) {
@@ -39,20 +49,21 @@ public record Refusals(String what) {
     public Refusal forStart(StartVerdict.Unsafe unsafe) {
         return no(
                 unsafe.why(),
-                unsafe.instead() + (unsafe.reason() == StartVerdict.Reason.SETTINGS ? " Then ask again." : ""));
+                unsafe.reason() == StartVerdict.Reason.SETTINGS
+                        ? unsafe.remedy().thenAskAgain()
+                        : unsafe.remedy());
     }
 
     public Refusal forCause(Finding cause) {
-        return no((cause.summary() + " " + cause.meaning()).strip(), FindingText.advice(cause));
+        return no((cause.summary() + " " + cause.meaning()).strip(), Remedy.of(cause.cures()));
     }
 
     /// Also names the other hosts on which `all` findings have the same cause.
     Refusal forCause(Finding cause, List<Finding> all) {
-        return no(forCause(cause).why(), advice(cause, all));
-    }
-
-    private static String advice(Finding cause, List<Finding> all) {
-        return FindingText.alsoNeededOn(cause, all).map(words -> words + "\n").orElse("") + FindingText.advice(cause);
+        return no(
+                forCause(cause).why()
+                        + FindingText.alsoNeededOn(cause, all).map(" "::concat).orElse(""),
+                Remedy.of(cause.cures()));
     }
 
     /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next
@@ -64,7 +75,7 @@ public record Refusals(String what) {
                 .limit(MOST_CAUSES)
                 .map(cause -> cause.equals(causes.getFirst()) ? forCause(cause).why() : cause.summary())
                 .collect(Collectors.joining(" "));
-        return no(why, "Ask " + BotCommand.DIAGNOSE + " for the next step.");
+        return no(why, Remedy.unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + " for the next step."));
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
@@ -72,7 +83,8 @@ public record Refusals(String what) {
         return because(
                 ages.isMixed(),
                 "The cluster is in the middle of an upgrade from etcd 2 to 3: " + ages.words() + ".",
-                "Finish the upgrade or roll it back, so that all members run the same minor version. Then ask again.");
+                Remedy.beforeAskingAgain(
+                        "Finish the upgrade or roll it back, so that all members run the same minor version."));
     }
 
     Refusal noPlaceForABackup(Version version) {
@@ -80,7 +92,7 @@ public record Refusals(String what) {
                 "The cluster runs etcd " + version
                         + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
                         + " on any such host.",
-                "Make one of these hosts reachable for me (see `health`), then ask again.");
+                Remedy.beforeAskingAgain("Make one of these hosts reachable for me (see `health`)."));
     }
 
     /// Refuses if no voter is healthy, as when the endpoints answer as members that are not in the list.
@@ -88,14 +100,15 @@ public record Refusals(String what) {
         return because(
                 health.healthyVoters().isEmpty(),
                 "I see no healthy voter, so the cluster may have lost its quorum.",
-                "Ask `health` to see what is wrong with each member.");
+                Remedy.unlessDiagnosed("Ask `health` to see what is wrong with each member."));
     }
 
     public Refusal hostUnknown(Address address) {
         return no(
                 "The host " + address + " is not in my configuration, and I connect only to configured hosts.",
-                "Add it to the cluster's `endpoints` or `hosts`, run `systemctl reload quorate` on my host, then ask"
-                        + " again.");
+                Remedy.beforeAskingAgain(
+                        "Add it to the cluster's `endpoints` or `hosts`, and run `systemctl reload quorate` on my"
+                                + " host."));
     }
 
     public Refusal hostUnreached(HostView.Unreached host) {
@@ -133,6 +146,6 @@ public record Refusals(String what) {
     public Refusal noUnit(Address at, String why) {
         return no(
                 "No systemd unit on " + at + " runs etcd: " + why + ".",
-                "Install etcd there and enable its unit, without starting it. Then ask again.");
+                Remedy.beforeAskingAgain("Install etcd there and enable its unit, without starting it."));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Refusal;
@@ -39,9 +40,8 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
                 host.address()
                         + " holds the data of a member that somebody has removed from the cluster; a removed member"
                         + " never comes back. The host can only join as a new member.",
-                "On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
-                        + new EtcdHost(host, unit).focus().moveAside("removed")
-                        + "`, which deletes nothing. Then ask " + BotCommand.add(unit.memberName(), host.address())
-                        + ".");
+                Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
+                                + new EtcdHost(host, unit).focus().moveAside("removed") + "`, which deletes nothing.")
+                        .then("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
     }
 }

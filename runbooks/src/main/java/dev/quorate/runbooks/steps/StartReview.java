@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.StartGate;
 import dev.quorate.core.plan.Action;
@@ -10,6 +11,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.PlannedStarts;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
@@ -39,7 +41,8 @@ public record StartReview(ClusterState seen, Plan plan) {
     /// The warning is added where it is all that the gate lacks.
     private Plan warningOfUnknownVersion() {
         return starts().flatMap(number -> forecast(number) instanceof StartVerdict.Unknown(var why, _)
-                        ? Stream.of(plan.remarking(List.of(Plan.UNKNOWN_VERSION + why)))
+                        ? Stream.of(plan.noting(List.of(Remark.of(
+                                        Remark.Kind.UNKNOWN_VERSION, "This plan may end an upgrade. " + why))))
                                 .filter(warned ->
                                         new StartReview(seen, warned).forecast(number) instanceof StartVerdict.Safe)
                         : Stream.empty())
@@ -63,7 +66,7 @@ public record StartReview(ClusterState seen, Plan plan) {
     private static Refusal withoutWayBack(StartVerdict.Final last, Refusals refusals) {
         return refusals.no(
                 last.why() + " So `abort` could not start the present cluster as it is.",
-                last.instead() + " Then ask again.");
+                Remedy.beforeAskingAgain(last.instead()));
     }
 
     /// A recovery has its own backup and its own point of no return. Any other plan gets both.
@@ -77,7 +80,9 @@ public record StartReview(ClusterState seen, Plan plan) {
                 && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
             steps.addFirst(new PlanContext(plan.ask(), seen, health).backup());
         }
-        return plan.with(steps).remarking(List.of(Plan.FINAL_UPGRADE + last.why() + " " + last.instead()));
+        return plan.with(steps)
+                .noting(List.of(Remark.of(
+                        Remark.Kind.FINAL_UPGRADE, "This plan ends an upgrade. " + last.why() + " " + last.instead())));
     }
 
     /// Leaves out a kubelet that is started for the node's other pods, after the plan has taken etcd's data away.

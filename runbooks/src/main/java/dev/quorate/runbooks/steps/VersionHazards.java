@@ -4,16 +4,17 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Step;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Applies the known effects of the members' etcd version (`VersionEffect`) to a plan. Adds a remark to the card, or
 /// refuses the plan if there is a better option.
@@ -31,16 +32,15 @@ public final class VersionHazards {
         return panicking
                 .filter(_ -> isAllHealthy(now))
                 .<Planned>map(version -> installFirst(now, version))
-                .orElseGet(() -> plan.remarking(Stream.of(
-                                finishedByRemoval(now, plan.steps()).stream(),
-                                panicking.map(VersionHazards::warning).stream(),
-                                remarks(now.health().versions(), plan.steps()).stream())
-                        .flatMap(remarks -> remarks)
-                        .toList()));
+                .orElseGet(() -> plan.noting(
+                                finishedByRemoval(now, plan.steps()).stream().toList())
+                        .remarking(
+                                panicking.map(VersionHazards::warning).stream().toList())
+                        .remarking(remarks(now.health().versions(), plan.steps())));
     }
 
     /// etcd raises the cluster's version as soon as the last member that is down or on the old one has left.
-    private static Optional<String> finishedByRemoval(PlanContext now, List<Step> steps) {
+    private static Optional<Remark> finishedByRemoval(PlanContext now, List<Step> steps) {
         var health = now.health();
         var leaving = health.members().stream()
                 .filter(member -> steps.stream()
@@ -53,10 +53,13 @@ public final class VersionHazards {
                 .clusterVersion()
                 .filter(agreed -> isLast && agreed.minor() < now.version().minor())
                 .map(VersionStep::line)
-                .map(old -> Plan.FINAL_UPGRADE + "The cluster's version is still " + old
-                        + ", and all other members run etcd " + line + ". The removal of "
-                        + leaving.getFirst().where()
-                        + " makes the upgrade to " + line + " final, and " + old + " no longer starts afterwards.");
+                .map(old -> Remark.of(
+                        Remark.Kind.FINAL_UPGRADE,
+                        "This plan ends an upgrade. The cluster's version is still " + old
+                                + ", and all other members run etcd " + line + ". The removal of "
+                                + leaving.getFirst().where()
+                                + " makes the upgrade to " + line + " final, and " + old
+                                + " no longer starts afterwards."));
     }
 
     /// Returns the card's remarks for running these steps on members of these versions.
@@ -95,7 +98,7 @@ public final class VersionHazards {
         return Refusals.nothingFor(now.ask())
                 .no(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
-                        "Nothing is wrong yet. First install the newest " + version.major() + "." + version.minor()
-                                + ", one member at a time. Then ask again.");
+                        Remedy.beforeAskingAgain("Nothing is wrong yet. First install the newest " + version.major()
+                                + "." + version.minor() + ", one member at a time."));
     }
 }

@@ -238,7 +238,7 @@ class SpaceRunsTest {
     void free_space_ends_the_alarm_and_names_the_setting() throws InterruptedException {
         fillFor("free space");
         assertThat(bot.answer("alice", "diagnose")).contains("free space").doesNotContain("etcdctl");
-        assertThat(bot.refusal("alice", "defragment cluster")).contains("Ask `free space`");
+        assertThat(bot.refusal("alice", "defragment cluster")).endsWith("`free space`");
         bot.runs("free space");
 
         assertThat(done()).contains("10.0.1.1 went from 2.1 GiB to 300 MiB", "auto-compaction-retention");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
@@ -47,8 +46,8 @@ class DiagnoseTest {
 
         assertThat(remarks("replace member 10.0.1.2"))
                 .anyMatch(remark -> remark.startsWith(
-                        Plan.CAUSE + report().findings().getFirst().summary()))
-                .noneMatch(remark -> remark.startsWith(Plan.MILDER));
+                        "Cause: " + report().findings().getFirst().summary()))
+                .noneMatch(remark -> remark.startsWith("Milder cure: "));
     }
 
     @Test
@@ -57,7 +56,7 @@ class DiagnoseTest {
         bot.cluster.giveToRoot(2);
 
         assertThat(remarks("remove member 10.0.1.2"))
-                .anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`fix owner on 10.0.1.2`"));
+                .anyMatch(remark -> remark.startsWith("Milder cure: ") && remark.contains("`fix owner on 10.0.1.2`"));
     }
 
     @Test
@@ -112,7 +111,7 @@ class DiagnoseTest {
         bot.cluster.kill(2);
 
         assertThat(remarks("replace member 10.0.1.2"))
-                .anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`start member 10.0.1.2`"));
+                .anyMatch(remark -> remark.startsWith("Milder cure: ") && remark.contains("`start member 10.0.1.2`"));
     }
 
     @Test

@@ -230,7 +230,7 @@ class NextStepTest {
     }
 
     @ParameterizedTest
-    @EnumSource(BotCommand.Verb.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OTHER")
     void the_grammar_understands_each_command_that_can_be_advised(BotCommand.Verb verb) {
         var grammar = new Grammar(Runbooks.all());
 
@@ -240,5 +240,51 @@ class NextStepTest {
                         new BotCommand(verb, "node4", "10.0.1.4")))
                 .map(command -> grammar.parse(command.typed()))
                 .anyMatch(parsed -> !(parsed instanceof ParsedCommand.NotUnderstood));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "free space",
+                "start member a",
+                "replace member a",
+                "replace member a with b",
+                "replace members a,b with c,d",
+                "add member a at b",
+                "add members a,b",
+                "move member a to b",
+                "recover cluster from a lost b,c",
+                "restore cluster from latest"
+            })
+    void an_advised_command_is_planned_as_the_typed_one(String typed) {
+        var wanted = (ParsedCommand.Wanted) new Grammar(Runbooks.all()).parse(typed);
+        var command = BotCommand.parse(typed);
+
+        assertThat(command.typed()).isEqualTo(typed);
+        assertThat(Runbooks.all())
+                .filteredOn(runbook -> runbook.phrase().head().equals(command.head()))
+                .singleElement()
+                .satisfies(runbook -> {
+                    assertThat(runbook.name()).isEqualTo(wanted.runbook());
+                    assertThat(Grammar.slots(runbook.phrase(), command)).isEqualTo(wanted.slots());
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"diagnose", "health"})
+    void beside_a_halted_run_an_answer_says_why_it_halted(String question) throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
+            var cause = follows(bot, "replace member 10.0.1.2")
+                    .lines()
+                    .findFirst()
+                    .orElseThrow()
+                    .replace("needs a person: ", "");
+
+            assertThat(cause).contains("10.0.1.2");
+            assertThat(bot.answer("alice", question))
+                    .containsSubsequence("has halted", cause, "Is 10.0.1.2 coming back?");
+        }
     }
 }

@@ -31,10 +31,10 @@ final class ProvenRestoreTest {
 
     @Test
     void a_destructive_card_says_it_and_a_mild_one_does_not() throws Exception {
-        assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain(Plan.PROVEN);
-        assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains(Plan.PROVEN + "never.");
+        assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain("Last proven restore: ");
+        assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains("Last proven restore: never.");
         bot.cluster.wipe(2);
-        assertThat(bot.answer("alice", REPLACE)).contains(Plan.PROVEN + "never.");
+        assertThat(bot.answer("alice", REPLACE)).contains("Last proven restore: never.");
     }
 
     @Test
@@ -68,7 +68,7 @@ final class ProvenRestoreTest {
 
     private static String said(Plan plan, Snapshot... snapshots) {
         var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
-        return new ProvenRestore(seen).on(plan).remarks().getLast().substring(Plan.PROVEN.length());
+        return new ProvenRestore(seen).on(plan).remarks().getLast().substring("Last proven restore: ".length());
     }
 
     private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {

@@ -165,7 +165,7 @@ class SecondFaultTest {
         assertThat(plan.risk()).isEqualTo(Risk.DESTRUCTIVE);
         assertThat(plan.step(1).action()).isInstanceOf(Action.SaveSnapshot.class);
         assertThat(plan.steps().getLast().pointOfNoReturn()).isTrue();
-        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith(Plan.FINAL_UPGRADE));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("WARNING: This plan ends an upgrade. "));
         runs(ask, RunState.DONE);
         assertThat(clusterVersion()).contains("3.6");
     }

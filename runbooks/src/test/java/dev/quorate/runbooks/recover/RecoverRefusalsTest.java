@@ -86,7 +86,7 @@ class RecoverRefusalsTest {
                         "no data anywhere",
                         FROM,
                         lone().host(1, SceneHost::wiped),
-                        "will be lost. Ask `restore cluster from latest`"),
+                        "will be lost. Ask me:\n`restore cluster from latest`"),
                 no(
                         "a member that was wiped and started again under its old id",
                         "recover cluster from 10.0.1.2",

@@ -20,8 +20,8 @@ class OtherDataTest {
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
                             "step 15 failed: 10.0.1.3 holds different data from the majority: ",
-                            "Ask `replace member 10.0.1.3`: it gets the data of the majority, and its own is set"
-                                    + " aside.",
+                            "End this run with `abort`. Give it the data of the majority. Its own is set aside. Ask"
+                                    + " `replace member 10.0.1.3`.",
                             "`abort` ends the run and leaves everything as it is.");
         }
     }
@@ -106,7 +106,7 @@ class OtherDataTest {
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
                     .contains("answers and votes", "10.0.1.3 holds different data");
             assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
-                    .contains("The alarm CORRUPT is raised on the whole cluster", "Ask `replace member 10.0.1.3`");
+                    .contains("The alarm CORRUPT is raised on the whole cluster", "Ask me:\n`replace member 10.0.1.3`");
         }
     }
 

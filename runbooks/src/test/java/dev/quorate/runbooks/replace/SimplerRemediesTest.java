@@ -281,7 +281,7 @@ class SimplerRemediesTest {
                         "a learner that is behind",
                         dead().revision(5000).learner(4).status(4, SimplerRemediesTest::behind),
                         "Wait a little"),
-                replacing("a learner that is down", dead().learner(4).silent(4), "bring it back"),
+                replacing("a learner that is down", dead().learner(4).silent(4), "Bring it back"),
                 replacing(
                         "a learner that never started",
                         dead().with(4, "", true).silent(4),
@@ -297,7 +297,7 @@ class SimplerRemediesTest {
                         new PromoteMember(),
                         "promote member 10.0.1.4",
                         dead().learner(4).silent(4),
-                        "bring it back"));
+                        "Bring it back"));
     }
 
     private static EndpointView.Status behind(EndpointView.Status now) {

@@ -35,6 +35,6 @@ class StaticListTest {
     @Test
     void a_foreign_log_that_had_either_is_left_alone() {
         assertThat(List.of(replacing(2, 1), replacing(1, 500)))
-                .allSatisfy(asked -> assertThat(asked.refusal().text()).contains("Do not delete or move that data"));
+                .allSatisfy(asked -> assertThat(asked.refusal().text()).contains("Do not delete that data"));
     }
 }

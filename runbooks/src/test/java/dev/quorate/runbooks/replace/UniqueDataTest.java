@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.shrink.RemoveMember;
@@ -23,9 +22,10 @@ class UniqueDataTest {
             "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
     private static final String INSTEAD =
-            "Do not start etcd there: `systemctl stop etcd2.service` ends its restarts. Ask `recover cluster from"
-                    + " 10.0.1.1` to bring its data back. To give that data up instead, move /var/lib/etcd2/member away"
-                    + " yourself and ask again.";
+            "Do not start etcd there: `systemctl stop etcd2.service` ends its restarts. A recovery brings its data"
+                    + " back. Ask me:\n"
+                    + "`recover cluster from 10.0.1.1`\n"
+                    + "To give that data up instead, move /var/lib/etcd2/member away yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)
@@ -38,14 +38,18 @@ class UniqueDataTest {
 
     @Test
     void the_only_member_with_data_is_not_replaced() {
-        assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.1", twoCameBackEmpty()).refusal())
-                .isEqualTo(new Refusal("I did not plan to replace 10.0.1.1.", WHY, INSTEAD));
+        assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.1", twoCameBackEmpty())
+                        .refusal()
+                        .text())
+                .isEqualTo("I did not plan to replace 10.0.1.1. " + WHY + " " + INSTEAD);
     }
 
     @Test
     void nor_is_it_removed() {
-        assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.1", twoCameBackEmpty()).refusal())
-                .isEqualTo(new Refusal("I did not plan to remove 10.0.1.1.", WHY, INSTEAD));
+        assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.1", twoCameBackEmpty())
+                        .refusal()
+                        .text())
+                .isEqualTo("I did not plan to remove 10.0.1.1. " + WHY + " " + INSTEAD);
     }
 
     /// A member that was thrown out, on a host that is to join again.

@@ -1,7 +1,13 @@
 package dev.quorate.runbooks.stage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
@@ -9,12 +15,17 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A runbook's answer to a line of text in a hand-built scene.
 public record RunbookCall(Runbook runbook, String line, Scene scene) {
@@ -38,8 +49,14 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
         var words = List.of(line.split(" ", -1)).iterator();
         var slots = new HashMap<String, Ask.Argument>();
         runbook.phrase().parts().forEach(part -> read(part, words, slots));
-        return runbook.plan(
+        var planned = runbook.plan(
                 new Ask(runbook.name(), Scene.NAME, slots, Optional.of("its disk died"), "alice"), scene.state());
+        // Without a login, no command can be checked.
+        if (planned instanceof Refusal refusal
+                && ByHand.of(scene.state(), new Refusals("")).isEmpty()) {
+            assertNoCommandHidesInWords(refusal.remedy());
+        }
+        return planned;
     }
 
     private static void read(Phrase.Part part, Iterator<String> words, Map<String, Ask.Argument> slots) {
@@ -64,5 +81,18 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
             case NAME, SNAPSHOT -> new Ask.ForName(word);
             case MEMBER, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME -> new Ask.ForMember(new Target(word));
         };
+    }
+
+    /// The advisor would not check it.
+    private static void assertNoCommandHidesInWords(Remedy remedy) {
+        var grammar = new Grammar(Runbooks.all());
+        var quoted = Stream.concat(
+                        Stream.of(remedy.caution()),
+                        remedy.cures().stream()
+                                .flatMap(cure -> cure.spelledOut().stream())
+                                .map(Cure::words))
+                .flatMap(words -> Pattern.compile("`([^`]+)`").matcher(words).results())
+                .map(found -> found.group(1));
+        assertThat(quoted).as(remedy.text()).noneMatch(text -> grammar.parse(text) instanceof ParsedCommand.Wanted);
     }
 }

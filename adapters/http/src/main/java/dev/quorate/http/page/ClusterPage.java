@@ -137,7 +137,7 @@ record ClusterPage(
     private static Advice advice(Cure cure, ClusterName cluster) {
         var words = Words.of(cure.words().replaceFirst(":$", "."));
         return switch (cure) {
-            case Cure.Command(_, var command) -> new Advice(words, naming(cluster, command), false);
+            case Cure.Command command -> new Advice(words, naming(cluster, command.command()), false);
             case Cure.ByHand _, Cure.Choice _ ->
                 new Advice(words, "", !cure.lines().isEmpty());
         };

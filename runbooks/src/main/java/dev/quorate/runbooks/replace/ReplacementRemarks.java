@@ -5,21 +5,20 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.PlanContext;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// What the approver must know and the steps do not say.
-final class Remarks {
-    private Remarks() {}
+final class ReplacementRemarks {
+    private ReplacementRemarks() {}
 
-    static List<String> of(PlanContext now, Member failed, EtcdHost place) {
-        var remarks = new ArrayList<String>();
+    static Remarks of(PlanContext now, Member failed, EtcdHost place) {
+        var remarks = new Remarks.Builder();
         if (MemberGuards.hasOtherData(now, failed)) {
             remarks.addAll(otherData(now, failed));
         }
@@ -40,21 +39,25 @@ final class Remarks {
                     + failed.peerUrls().getFirst() + ".");
         }
         remarks.addAll(HostWarnings.of(now.seen()));
-        return remarks;
+        return remarks.build();
     }
 
-    private static List<String> otherData(PlanContext now, Member odd) {
-        var remarks = new ArrayList<String>();
+    private static Remarks otherData(PlanContext now, Member odd) {
+        var remarks = new Remarks.Builder();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words() + ".");
             different
                     .furthest()
                     .filter(most -> most.members().contains(odd))
-                    .ifPresent(_ -> remarks.add(Plan.losingWrites(odd.where())
-                            + " Read its newest keys before you approve, and write them again afterwards."));
+                    .ifPresent(_ -> remarks.add(Remark.about(
+                            odd.where(),
+                            Remark.Kind.LOSES_WRITES,
+                            "Writes that only " + odd.where()
+                                    + " has will be missing from the cluster. Read its newest keys"
+                                    + " before you approve, and write them again afterwards.")));
         }
         remarks.add("The data of " + odd.where() + " is moved aside on its host, not deleted.");
-        return remarks;
+        return remarks.build();
     }
 
     /// Says whether a manual start would be enough. An old copy of the data that was put back lacks entries that the

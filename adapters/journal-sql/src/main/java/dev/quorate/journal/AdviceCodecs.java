@@ -1,0 +1,113 @@
+package dev.quorate.journal;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.PropertyNamingStrategy;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Stores remarks and remedies. Older formats have a string in their place. A string is still written where it says
+/// everything, and an object otherwise.
+final class AdviceCodecs {
+    private AdviceCodecs() {}
+
+    private record StoredRemark(Remark.Kind kind, String label, String words, Optional<String> host) {}
+
+    private record StoredRemedy(Remedy.Use use, String caution, List<Cure> cures) {}
+
+    static SimpleModule module() {
+        var module = new SimpleModule("advice");
+
+        add(module, Remarks.class, Remarks::all, AdviceCodecs::remarks);
+        add(
+                module,
+                Remark.class,
+                one -> one.isToldByItsText()
+                        ? one.text()
+                        : new StoredRemark(one.kind(), one.label(), one.words(), one.host()),
+                textOr(
+                        Remark::ofText,
+                        StoredRemark.class,
+                        one -> new Remark(one.kind(), one.label(), one.words(), one.host())));
+        add(
+                module,
+                Remedy.class,
+                one -> one.equals(Remedy.byHand(one.text()))
+                        ? one.text()
+                        : new StoredRemedy(one.use(), one.caution(), one.cures()),
+                textOr(Remedy::byHand, StoredRemedy.class, one -> new Remedy(one.use(), one.caution(), one.cures())));
+        return module;
+    }
+
+    private static Remarks remarks(JsonParser json, DeserializationContext context) throws IOException {
+        var all = Arrays.asList(context.readValue(json, Remark[].class));
+        return all.contains(null)
+                ? context.reportInputMismatch(Remarks.class, "a remark is missing")
+                : new Remarks(all);
+    }
+
+    private interface Reader<T> {
+        T read(JsonParser json, DeserializationContext context) throws IOException;
+    }
+
+    private static <T, S> Reader<T> textOr(Function<String, T> ofText, Class<S> stored, Function<S, T> ofObject) {
+        return (json, context) -> json.hasToken(JsonToken.VALUE_STRING)
+                ? ofText.apply(json.getText())
+                : ofObject.apply(context.readValue(json, stored));
+    }
+
+    private static <T> void add(SimpleModule module, Class<T> type, Function<T, Object> stored, Reader<T> reader) {
+        module.addSerializer(type, new JsonSerializer<T>() {
+            @Override
+            public void serialize(T value, JsonGenerator json, SerializerProvider context) throws IOException {
+                context.defaultSerializeValue(stored.apply(value), json);
+            }
+        });
+        module.addDeserializer(type, new JsonDeserializer<T>() {
+            @Override
+            public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
+                return reader.read(json, context);
+            }
+        });
+    }
+
+    /// In the core, the stored names belong to the released methods that return these values as text.
+    static final class StoredNames extends PropertyNamingStrategy {
+        private static final long serialVersionUID = 1;
+        private static final Map<Class<?>, String> NAMES =
+                Map.of(Remarks.class, "remarks", Remedy.class, "instead", BotCommand.class, "command");
+
+        @Override
+        public String nameForField(MapperConfig<?> config, AnnotatedField field, String name) {
+            return of(field, name);
+        }
+
+        @Override
+        public String nameForConstructorParameter(MapperConfig<?> config, AnnotatedParameter parameter, String name) {
+            return of(parameter, name);
+        }
+
+        private static String of(AnnotatedMember component, String name) {
+            return NAMES.getOrDefault(component.getRawType(), name);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a refusal tells a person to do. The advisor checks its commands, and never reads its words.
+///
+/// - `caution`: what must not be done, in whole sentences; may be empty. It stays beside whatever the advisor adds, so
+///   it must not forbid what a finding may advise, such as setting data aside
+public record Remedy(Use use, String caution, List<Cure> cures) {
+    private static final String ASK_AGAIN = "Then ask again.";
+
+    /// How the cures relate to the command that was refused.
+    public enum Use {
+        /// They take its place.
+        INSTEAD,
+        /// They remove the obstacle, and the command is repeated.
+        BEFORE_ASKING_AGAIN,
+        /// They only point to the diagnosis, whose next step takes their place if there is one.
+        UNLESS_DIAGNOSED
+    }
+
+    public Remedy {
+        cures = List.copyOf(cures);
+    }
+
+    public static Remedy of(List<Cure> cures) {
+        return new Remedy(Use.INSTEAD, "", cures);
+    }
+
+    public static Remedy byHand(String words) {
+        return of(List.of(new Cure.ByHand(words)));
+    }
+
+    public static Remedy beforeAskingAgain(String work) {
+        return byHand(work).thenAskAgain();
+    }
+
+    public static Remedy ask(BotCommand command) {
+        return ask("", command);
+    }
+
+    /// `words` say what the command does, or when to use it.
+    public static Remedy ask(String words, BotCommand command) {
+        return of(List.of(new Cure.Command(words, command)));
+    }
+
+    public static Remedy unlessDiagnosed(String words) {
+        return new Remedy(Use.UNLESS_DIAGNOSED, "", List.of(new Cure.ByHand(words)));
+    }
+
+    public static Remedy diagnose() {
+        return unlessDiagnosed("Ask " + BotCommand.DIAGNOSE + ".");
+    }
+
+    public static Remedy diagnose(Address host) {
+        return unlessDiagnosed("Ask " + BotCommand.diagnose(host) + ".");
+    }
+
+    /// Adds an alternative to everything before it.
+    public Remedy or(String words, BotCommand command) {
+        return adding(new Cure.Command(words, command, Cure.Turn.INSTEAD));
+    }
+
+    /// Adds a command for when everything before it is done.
+    public Remedy then(String words, BotCommand command) {
+        return adding(new Cure.Command(words, command, commands().isEmpty() ? Cure.Turn.NEXT : Cure.Turn.AFTERWARDS));
+    }
+
+    /// Adds words that are left out with the command before them, if that is refused.
+    public Remedy then(String words) {
+        return adding(new Cure.ByHand(words));
+    }
+
+    public Remedy thenAskAgain() {
+        return new Remedy(Use.BEFORE_ASKING_AGAIN, caution, cures);
+    }
+
+    public Remedy withCaution(String words) {
+        return new Remedy(use, words, cures);
+    }
+
+    public Remedy withCures(List<Cure> others) {
+        return new Remedy(use, caution, others);
+    }
+
+    /// Returns this remedy with the next step of a diagnosis at its end.
+    public Remedy followedBy(List<Cure> step) {
+        var own = use == Use.UNLESS_DIAGNOSED ? List.<Cure>of() : withAskingAgain();
+        return new Remedy(
+                Use.INSTEAD, caution, Stream.concat(own.stream(), step.stream()).toList());
+    }
+
+    /// Every command in it, also those that depend on a question.
+    public List<BotCommand> commands() {
+        return cures.stream()
+                .flatMap(cure -> cure.spelledOut().stream())
+                .flatMap(cure -> cure instanceof Cure.Command command ? Stream.of(command.request()) : Stream.empty())
+                .toList();
+    }
+
+    /// Prints each cure, and each of its commands in backticks, on a line of its own.
+    public String text() {
+        var steps = withAskingAgain().stream()
+                .flatMap(cure -> cure.spelledOut().stream())
+                .map(Remedy::text)
+                .collect(Collectors.joining("\n"));
+        return caution.isEmpty() ? steps : caution + " " + steps;
+    }
+
+    private static String text(Cure cure) {
+        return cure instanceof Cure.Command(var words, var request, _) && words.isEmpty()
+                ? "Ask " + request + "."
+                : cure.introduction()
+                        + cure.lines().stream().map(line -> "\n`" + line + "`").collect(Collectors.joining());
+    }
+
+    /// Prints it as whole sentences, to be part of a longer text.
+    public String inOneLine() {
+        var steps = withAskingAgain().stream()
+                .flatMap(cure -> cure.spelledOut().stream())
+                .map(cure -> cure instanceof Cure.Command(var words, var request, _)
+                        ? (words + " Ask " + request + ".").strip()
+                        : text(cure).replace('\n', ' '))
+                .collect(Collectors.joining(" "));
+        return caution.isEmpty() ? steps : caution + " " + steps;
+    }
+
+    @Override
+    public String toString() {
+        return text();
+    }
+
+    private List<Cure> withAskingAgain() {
+        if (use != Use.BEFORE_ASKING_AGAIN) {
+            return cures;
+        }
+        return cures.size() == 1 && cures.getFirst() instanceof Cure.ByHand(var words, var lines) && lines.isEmpty()
+                ? List.of(new Cure.ByHand(words + " " + ASK_AGAIN))
+                : then(ASK_AGAIN).cures();
+    }
+
+    private Remedy adding(Cure cure) {
+        return withCures(Stream.concat(cures.stream(), Stream.of(cure)).toList());
+    }
+}

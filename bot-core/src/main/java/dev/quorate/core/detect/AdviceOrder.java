@@ -1,0 +1,112 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Subject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The order of advice. Findings are told by their [Priority], and [#next] picks the one to act on.
+public final class AdviceOrder {
+    private AdviceOrder() {}
+
+    /// From first to last.
+    private enum Priority {
+        /// The bot's own trouble makes all else doubtful, and no plan can run beside one that has halted.
+        /// [StandingRun] chooses between `retry` and `abort`.
+        BOT_OR_OPEN_RUN,
+        /// Any other repair could lose data now. [LostQuorum] asks for hosts that are away before it advises a
+        /// recovery,
+        /// and advises a restore last.
+        DATA_AT_STAKE,
+        /// A cause on a host or in the cluster. Curing it may bring the quorum back without loss.
+        KNOWN_CAUSE,
+        /// The quorum is missing, and the known causes may not be enough to bring it back.
+        LOST_QUORUM,
+        /// A host may never come back, so what a plan can cure does not wait for it.
+        HOST_AWAY_OR_UNKNOWN_CAUSE,
+        /// The quorum returns with the members.
+        WAITING_FOR_MEMBERS,
+        SNAPSHOTS,
+        NOTE,
+        /// It says nothing about the cluster.
+        OWN_SLOWNESS
+    }
+
+    private static Priority priority(Finding finding) {
+        if (SlowBot.isNote(finding)) {
+            return Priority.OWN_SLOWNESS;
+        }
+        if (!finding.matters()) {
+            return Priority.NOTE;
+        }
+        if (Findings.isFromSnapshots(finding)) {
+            return Priority.SNAPSHOTS;
+        }
+        if (finding.layer() == Layer.BOT) {
+            return Priority.BOT_OR_OPEN_RUN;
+        }
+        if (List.of(
+                        MissingData.AHEAD,
+                        MissingData.LOST,
+                        LostQuorum.LOST,
+                        LostQuorum.HOSTS_AWAY,
+                        LostQuorum.ALL_MOVED,
+                        SplitCluster.SPLIT,
+                        Unexplained.UNCLEAR)
+                .contains(finding.code())) {
+            return Priority.DATA_AT_STAKE;
+        }
+        if (finding.code().equals(LostQuorum.WAITING)) {
+            return finding.cures().isEmpty() ? Priority.WAITING_FOR_MEMBERS : Priority.LOST_QUORUM;
+        }
+        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE)
+                ? Priority.HOST_AWAY_OR_UNKNOWN_CAUSE
+                : Priority.KNOWN_CAUSE;
+    }
+
+    /// Returns the finding whose cures are the next step. Of those that matter and have a cure, it is the first
+    ///
+    /// 1. that is about the bot, an open run, or data at stake;
+    /// 2. or whose own cure works now, because what refuses one cure is often another finding;
+    /// 3. or else the first of all. Slow and unexplained members only get their turn here.
+    ///
+    /// Snapshots wait until nothing else matters.
+    public static Optional<Finding> next(
+            List<Finding> sorted, Predicate<Finding> hasCure, Predicate<Finding> worksNow) {
+        var needsRepair = sorted.stream().anyMatch(finding -> isBefore(finding, Priority.SNAPSHOTS));
+        var curable = sorted.stream()
+                .filter(finding -> isBefore(finding, needsRepair ? Priority.SNAPSHOTS : Priority.NOTE))
+                .filter(hasCure)
+                .toList();
+        return curable.stream()
+                .filter(finding -> isBefore(finding, Priority.KNOWN_CAUSE)
+                        || (worksNow.test(finding)
+                                && finding.layer() != Layer.UNKNOWN
+                                && finding.layer() != Layer.LOAD))
+                .findFirst()
+                .or(() -> curable.stream().findFirst());
+    }
+
+    /// For somebody who asks about one host: the findings of other hosts wait, unless they put data at stake.
+    public static List<Finding> preferring(Address host, List<Finding> sorted) {
+        return sorted.stream()
+                .sorted(Comparator.comparing((Finding finding) ->
+                                isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priority(finding))
+                        .thenComparing(finding -> finding.subject() instanceof Subject.Host
+                                && !finding.isOn(host)
+                                && !isBefore(finding, Priority.KNOWN_CAUSE)))
+                .toList();
+    }
+
+    static Comparator<Finding> comparator() {
+        return Comparator.comparing(AdviceOrder::priority).thenComparing(Finding::severity);
+    }
+
+    private static boolean isBefore(Finding finding, Priority other) {
+        return priority(finding).compareTo(other) < 0;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.core.plan;
+
+import java.util.Optional;
+
+/// Something that the approver must know and the steps do not show. Cards and the gate go by its kind and its host, so
+/// its words can be changed freely.
+///
+/// - `label`: what is printed before the words. It is kept, because the plan's digest covers it
+/// - `host`: whose writes are meant, for the kinds that say so
+public record Remark(Kind kind, String label, String words, Optional<String> host) {
+    private static final String WARNING_LABEL = "WARNING: ";
+
+    public enum Kind {
+        NOTE(""),
+        WARNING(WARNING_LABEL),
+        /// The reason for the plan.
+        CAUSE("Cause: "),
+        /// What the bot would advise in place of the plan. It is shown at the top of the card.
+        MILDER("Milder cure: "),
+        /// Who has denied the same ask. It quotes people, and is the first thing on the card.
+        DENIED("Denied before: "),
+        /// It is repeated when the run is done.
+        AFTERWARDS("Afterwards: "),
+        /// The preflight checks that have passed.
+        READY("Ready: "),
+        /// The last restore test. It is shown and not hashed, because it says nothing of what runs.
+        PROVEN("Last proven restore: "),
+        /// The units that depend on etcd. It is shown under Risk.
+        DEPENDENTS("Dependent units: "),
+        /// The cluster's version changes for good. The gate allows that only with this remark.
+        FINAL_UPGRADE(WARNING_LABEL),
+        /// Nobody knows whether a start ends an upgrade. The gate allows that only with this remark.
+        UNKNOWN_VERSION(WARNING_LABEL),
+        /// A compaction destroys deleted keys. The card shows that as data loss.
+        DELETED_KEYS(WARNING_LABEL),
+        /// The member on `host` leaves with writes of its own. The card shows that as data loss.
+        LOSES_WRITES(WARNING_LABEL),
+        /// A recovery discards nothing of the log on `host`.
+        KEEPS_ALL_WRITES(""),
+        /// It compares a cluster that serves with the snapshot, and is shown with the data loss.
+        REVISIONS(""),
+        /// It is about a snapshot that the plan can do without.
+        SAVES_FIRST(""),
+        /// Writes from an aborted recovery lie set aside. It is repeated when the run ends.
+        STRANDED_WRITES("");
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
+    }
+
+    public static Remark of(Kind kind, String words) {
+        return new Remark(kind, kind.label, words, Optional.empty());
+    }
+
+    public static Remark about(String host, Kind kind, String words) {
+        return new Remark(kind, kind.label, words, Optional.of(host));
+    }
+
+    /// Reads a remark that has only text: a plain note, one that begins with `WARNING: `, or any of an older plan.
+    public static Remark ofText(String text) {
+        return UntypedRemarks.read(text);
+    }
+
+    /// Whether [#ofText] gives this remark back. Only otherwise are its kind and its host stored and hashed.
+    public boolean isToldByItsText() {
+        return equals(ofText(text()));
+    }
+
+    public boolean isWarning() {
+        return kind.label.equals(WARNING_LABEL);
+    }
+
+    public String text() {
+        return label + words;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.core.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The remarks of a plan, in the order in which they are shown.
+public record Remarks(List<Remark> all) {
+    public Remarks {
+        all = List.copyOf(all);
+    }
+
+    /// See [Remark#ofText].
+    public static Remarks ofTexts(List<String> texts) {
+        return new Remarks(texts.stream().map(Remark::ofText).toList());
+    }
+
+    public Stream<Remark> of(Remark.Kind kind) {
+        return all.stream().filter(remark -> remark.kind() == kind);
+    }
+
+    public Stream<String> words(Remark.Kind kind) {
+        return of(kind).map(Remark::words);
+    }
+
+    public boolean has(Remark.Kind kind) {
+        return of(kind).findAny().isPresent();
+    }
+
+    public boolean has(Remark.Kind kind, String host) {
+        return of(kind).anyMatch(remark -> remark.host().equals(Optional.of(host)));
+    }
+
+    /// Collects remarks. A text is a plain note, or a warning if it begins with `WARNING: `.
+    public static final class Builder {
+        private final List<Remark> all = new ArrayList<>();
+
+        public void add(Remark remark) {
+            all.add(remark);
+        }
+
+        public void add(Remark.Kind kind, String words) {
+            add(Remark.of(kind, words));
+        }
+
+        public void add(String text) {
+            add(Remark.ofText(text));
+        }
+
+        public void addAll(List<String> texts) {
+            addAll(ofTexts(texts));
+        }
+
+        public void addAll(Remarks more) {
+            all.addAll(more.all());
+        }
+
+        public Remarks build() {
+            return new Remarks(all);
+        }
+    }
+}

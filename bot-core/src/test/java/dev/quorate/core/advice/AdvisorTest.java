@@ -1,0 +1,110 @@
+package dev.quorate.core.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Plans;
+import dev.quorate.core.plan.Refusal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The advisor decides by the values in cures and refusals, whatever their words are.
+class AdvisorTest {
+    private static final Address HOST = new Address("10.0.1.2");
+    private static final BotCommand START = BotCommand.start(HOST);
+    private static final BotCommand RECOVER = BotCommand.recover(HOST);
+    private static final BotCommand REMOVE = BotCommand.remove(HOST);
+    private static final Code CODE =
+            new Code("down", Layer.PROCESS, Severity.WARNING, "Down.", "Unknown.", "Start it.");
+    private static final Advice NO_ADVICE = new Advice(List.of(), Optional.empty());
+
+    private final Map<BotCommand, Remedy> refused = new HashMap<>();
+    private final Advisor advisor = new Advisor(
+            (command, _) ->
+                    Optional.ofNullable(refused.get(BotCommand.parse(command))).map(AdvisorTest::refusal),
+            Plans.scene().state());
+
+    private static Refusal refusal(Remedy remedy) {
+        return new Refusal("I did not plan.", "It is unsafe.", remedy);
+    }
+
+    private Advice on(Remedy cures) {
+        return advisor.on(List.of(CODE.on(HOST, "It is down.").curedBy(cures.cures())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "When you are ready, rebuild it.", "Then rebuild it once.", "Keep calm. Ask `diagnose`."})
+    void no_word_switches_the_check_off(String words) {
+        refused.put(RECOVER, Remedy.diagnose());
+
+        assertThat(advisor.completed(refusal(Remedy.ask(words, RECOVER)), NO_ADVICE)
+                        .instead())
+                .isEqualTo("Ask `diagnose`.");
+        assertThat(advisor.completed(refusal(Remedy.ask(words, START)), NO_ADVICE)
+                        .remedy()
+                        .commands())
+                .containsExactly(START);
+    }
+
+    @Test
+    void a_caution_stays_when_its_command_goes() {
+        refused.put(RECOVER, Remedy.diagnose());
+        var remedy = Remedy.ask(RECOVER).then("Or give that data up.").withCaution("Hands off that host.");
+
+        assertThat(advisor.completed(refusal(remedy), on(Remedy.ask("Remove it.", REMOVE)))
+                        .instead())
+                .isEqualTo("Hands off that host. It is down.\nRemove it. Ask me:\n`remove member 10.0.1.2`");
+    }
+
+    @Test
+    void after_work_by_hand_an_alternative_is_checked_and_a_later_step_is_not() {
+        refused.put(RECOVER, Remedy.diagnose());
+        refused.put(START, Remedy.diagnose());
+
+        assertThat(on(Remedy.byHand("Mend it.").then("Start it.", START).or("Rebuild it.", RECOVER))
+                        .commands())
+                .containsExactly(START.typed());
+    }
+
+    @Test
+    void a_later_command_stands_and_falls_with_the_one_before_it_and_gets_no_button() {
+        refused.put(START, Remedy.diagnose());
+        var advice = on(Remedy.ask(REMOVE).then("Start it.", START));
+
+        assertThat(Remedy.of(advice.next()).commands()).containsExactly(REMOVE, START);
+        assertThat(advice.commands()).containsExactly(REMOVE.typed());
+        assertThat(on(Remedy.ask(START).then("Remove it.", REMOVE)).next()).isEmpty();
+    }
+
+    @Test
+    void a_chain_of_refusals_ends_at_the_work_that_the_last_one_needs() {
+        refused.put(START, Remedy.ask(RECOVER).withCaution("Hands off."));
+        refused.put(RECOVER, Remedy.beforeAskingAgain("Make room."));
+        var advice = on(Remedy.ask(START));
+
+        assertThat(advice.next().getFirst().words()).contains("Hands off.").endsWith("Make room.");
+        assertThat(advice.commands()).containsExactly(RECOVER.typed());
+        assertThat(advisor.completed(refusal(Remedy.beforeAskingAgain("Make room.")), advice)
+                        .instead())
+                .isEqualTo("Make room. Then ask again.");
+    }
+
+    @Test
+    void refusals_that_point_at_each_other_advise_neither() {
+        refused.put(START, Remedy.ask(RECOVER));
+        refused.put(RECOVER, Remedy.ask(START));
+
+        assertThat(on(Remedy.ask(START)).first()).isEmpty();
+    }
+}
