@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +54,13 @@ public final class Advisor {
 
     /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
     public Refusal completed(Refusal refusal, Advice advice) {
-        var cures = accepted(refusal.remedy().cures(), Set.of());
+        // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
+        var advised = Remedy.of(advice.next()).commands();
+        var cures = without(
+                command -> isRefused(command)
+                        || (command.turn() == Cure.Turn.INSTEAD && advised.contains(command.request())),
+                refusal.remedy().cures(),
+                Set.of());
         var own = cures.isEmpty()
                 ? Remedy.diagnose().withCaution(refusal.remedy().caution())
                 : refusal.remedy().withCures(cures);
@@ -85,7 +92,7 @@ public final class Advisor {
     ///
     /// `followed` are the commands whose refusals have led here. Two refusals may point at each other.
     private List<Cure> working(List<Cure> cures, Set<BotCommand> followed) {
-        var accepted = accepted(cures, followed);
+        var accepted = without(this::isRefused, cures, followed);
         return accepted.isEmpty()
                         && !cures.isEmpty()
                         && cures.getFirst() instanceof Cure.Command first
@@ -96,17 +103,16 @@ public final class Advisor {
                 : accepted;
     }
 
-    /// Leaves out each refused command, and what was to follow it. A command that follows work by hand stays, because
-    /// no
-    /// look from before that work can judge it.
-    private List<Cure> accepted(List<Cure> cures, Set<BotCommand> followed) {
+    /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,
+    /// because no look from before that work can judge it.
+    private List<Cure> without(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> followed) {
         var kept = new ArrayList<Cure>();
         var followsWork = false;
         var isLeftOut = false;
         for (var cure : cures) {
-            if (cure instanceof Cure.Command(_, _, var turn)
-                    && (turn == Cure.Turn.INSTEAD || (turn == Cure.Turn.NEXT && !followsWork))) {
-                isLeftOut = isRefused(cure);
+            if (cure instanceof Cure.Command command
+                    && (command.turn() == Cure.Turn.INSTEAD || (command.turn() == Cure.Turn.NEXT && !followsWork))) {
+                isLeftOut = isUnwanted.test(command);
                 followsWork = false;
             }
             followsWork |= cure instanceof Cure.ByHand;

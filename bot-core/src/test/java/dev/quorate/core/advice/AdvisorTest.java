@@ -107,4 +107,16 @@ class AdvisorTest {
 
         assertThat(on(Remedy.ask(START)).first()).isEmpty();
     }
+
+    @Test
+    void a_refusal_ends_with_the_alternative_that_the_diagnosis_has_chosen() {
+        var remedy = Remedy.byHand("Mend it.")
+                .or("If it is lost, rebuild it.", RECOVER)
+                .or("Or remove it.", REMOVE);
+
+        assertThat(advisor.completed(refusal(remedy), on(Remedy.ask("Rebuild it.", RECOVER)))
+                        .remedy()
+                        .commands())
+                .containsExactly(REMOVE, RECOVER);
+    }
 }
