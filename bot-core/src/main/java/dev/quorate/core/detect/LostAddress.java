@@ -3,7 +3,6 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostExam;
-import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -16,11 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The host does not have an address that etcd's settings name: it has got another, or the settings are wrong.
 final class LostAddress implements HostCause {
-    private static final Pattern NOT_OURS = Pattern.compile(CannotListen.LISTEN + "cannot assign requested address");
+
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Code ADDRESS = new Code(
             "address-missing",
@@ -69,8 +67,9 @@ final class LostAddress implements HostCause {
             return Optional.empty();
         }
         var old = peerAddress(member).orElseThrow();
-        var failure =
-                host.lastStart().find(NOT_OURS).filter(line -> line.group(1).equals(old));
+        var failure = host.lastStart()
+                .find(CannotListen.NOT_OURS)
+                .filter(line -> line.group(1).equals(old));
         var isCutOff = host.symptoms().blockedPorts().stream()
                         .anyMatch(blocked -> blocked.port().host().equals(old))
                 && member.others().stream()
@@ -126,30 +125,14 @@ final class LostAddress implements HostCause {
         var cures = new HostCures(host);
         return new StartErrors(host)
                 .find(
-                        NOT_OURS,
+                        CannotListen.NOT_OURS,
                         ADDRESS,
                         line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
                         _ -> cures.repair(
                                 "correct the listen URLs in " + cures.settings()
                                         + ". Or, if the host has lost that address and no other host has it, give it"
                                         + " back",
-                                "ip address"))
-                .filter(_ -> !isCorrected(host));
-    }
-
-    /// Whether the settings no longer name the address over which the last start failed.
-    private static boolean isCorrected(ExaminedHost host) {
-        var listening = host.unit().stream()
-                .flatMap(unit -> Stream.of("PEER", "CLIENT", "METRICS")
-                        .flatMap(port -> UnitUrls.of(unit, "ETCD_LISTEN_" + port + "_URLS").stream()))
-                .map(Url::host)
-                .toList();
-        return !listening.isEmpty()
-                && listening.stream().allMatch(IPV4.asMatchPredicate())
-                && host.lastStart()
-                        .find(NOT_OURS)
-                        .filter(line -> listening.contains(line.group(1)))
-                        .isEmpty();
+                                "ip address"));
     }
 
     private static List<String> addresses(ExaminedHost host) {

@@ -141,7 +141,14 @@ record Unexplained(ClusterState seen, List<Finding> found) {
 
     /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.
     private List<Clue> quoted(Patient member) {
-        var log = seen.exam().log(member.host());
+        var check = ExaminedHost.all(seen)
+                .filter(host -> host.address().equals(member.host()))
+                .findFirst()
+                .map(FaultCheck::new);
+        var log = seen.exam().log(member.host()).stream()
+                .filter(line -> check.filter(now -> now.of(line) == FaultCheck.State.MENDED)
+                        .isEmpty())
+                .toList();
         var ready = new LastStart(log)
                 .find(LastStart.READY)
                 .map(found -> found.line().at())

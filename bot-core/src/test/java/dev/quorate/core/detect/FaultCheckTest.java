@@ -62,6 +62,15 @@ final class FaultCheckTest {
     }
 
     @Test
+    void a_start_that_has_just_begun_is_not_blamed_for_the_mended_fault() {
+        var host = failed(DENIED, Access.ALLOWED, Scene.AT)
+                .logs(BrokenHost.STARTING)
+                .where(one -> one.mainPid = 77);
+
+        assertThat(Findings.in(host.seen())).flatMap(BrokenHost::evidence).noneMatch(line -> line.contains("denied"));
+    }
+
+    @Test
     void a_file_that_was_readable_all_along_points_to_selinux() {
         var finding = failed(DENIED, Access.ALLOWED, Instant.EPOCH).finding("file-not-readable");
 
