@@ -162,10 +162,11 @@ access() { # USER GROUP GROUPS; reads USE:PATH
 # Says nothing of a unit that sees other paths than we do, or has other rights than its user and groups.
 rights() {
   settings=$(briefly 1 systemctl show \
-    --property=Group,SupplementaryGroups,DynamicUser,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,AmbientCapabilities -- "$unit") || return 0
+    --property=WorkingDirectory,Group,SupplementaryGroups,DynamicUser,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,AmbientCapabilities -- "$unit") || return 0
   ! printf '%s\n' "$settings" | grep -qE '^(Root|Bind)[A-Za-z]*=.|^DynamicUser=yes|cap_dac_' || return 0
   groups=$(briefly 0.5 id -G -- "$user")
   case $? in 0) say user yes ;; 1) say user no; return ;; *) return 0 ;; esac
+  needs="$needs $(printf '%s\n' "$settings" | sed -n 's,^WorkingDirectory=\(/[A-Za-z0-9_./-]*\)$,ENTER:\1,p')"
   more=$(printf '%s\n' "$settings" | sed -n 's/^[A-Za-z]*Groups\?=//p')
   for name in $more; do groups="$groups $(briefly 0.5 getent group -- "$name" | cut -d : -f 3)"; done
   # shellcheck disable=SC2086  # names without blanks

@@ -93,6 +93,7 @@ record FaultCheck(ExaminedHost host) {
                         found -> isData(found.group(1)) ? State.UNKNOWN : file(found.group(1), line)),
                 new Rule(MissingFiles.NO_SETTINGS, _ -> mendedIf(hasEnvironmentFiles() && hasChangedSince(line))),
                 new Rule(MissingFiles.NO_USER, _ -> holdsIf(lookups.hasUser().map(exists -> !exists))),
+                new Rule(MissingFiles.NO_DIRECTORY, _ -> mendedIf(entersAllDirectories() && hasChangedSince(line))),
                 new Rule(MissingFiles.NO_PROGRAM, found -> program(found.group(1), found.group(2), line)),
                 new Rule(
                         CannotListen.TAKEN,
@@ -175,6 +176,14 @@ record FaultCheck(ExaminedHost host) {
                 : mendedIf(step.equals("EXEC")
                         && host.lookups().allows(path)
                         && setupChangedSince(line).anyMatch(path::equals));
+    }
+
+    private boolean entersAllDirectories() {
+        var paths = host.lookups().paths();
+        return !paths.isEmpty()
+                && paths.stream()
+                        .allMatch(path ->
+                                path.use() != HostLookups.Use.ENTER || path.access() == HostLookups.Access.ALLOWED);
     }
 
     private boolean hasEnvironmentFiles() {

@@ -26,7 +26,7 @@ final class MissingFiles implements HostCause {
     static final Pattern NO_USER = Pattern.compile("status=217/USER");
     static final Pattern NO_PROGRAM =
             Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
-    private static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
+    static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
     private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
     private static final Pattern OTHER_CPU = Pattern.compile("[Ee]xec format error");
     private static final Pattern UNSUPPORTED_CPU =

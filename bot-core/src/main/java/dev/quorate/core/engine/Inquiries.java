@@ -73,10 +73,11 @@ final class Inquiries {
                     new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
             return;
         }
-        tell(incoming, question, question.answer(inquiry.member(), seen, planner), seen);
+        var member = new TypedNames(cluster.names(), seen).inQuestion(inquiry.member());
+        tell(incoming, question, question.answer(member, seen, planner), seen);
         if (question.samplesTwice()) {
             var later = checkups.again(cluster, seen);
-            question.followUp(inquiry.member(), seen, later, planner)
+            question.followUp(member, seen, later, planner)
                     .ifPresent(report -> tell(incoming, question, report, later));
         }
     }

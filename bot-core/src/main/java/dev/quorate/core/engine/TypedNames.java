@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Turns the hosts that somebody typed into the names that a look has for them.
-record TypedNames(HostNames names, ClusterState seen) {
+public record TypedNames(HostNames names, ClusterState seen) {
     Map<String, Ask.Argument> in(Map<String, Ask.Argument> slots) throws InterruptedException {
         var meant = new HashMap<String, Ask.Argument>();
         for (var slot : slots.entrySet()) {
@@ -28,7 +28,7 @@ record TypedNames(HostNames names, ClusterState seen) {
     }
 
     /// A question is about a host, so one that was seen stands for itself.
-    Optional<Target> inQuestion(Optional<Target> typed) throws InterruptedException {
+    public Optional<Target> inQuestion(Optional<Target> typed) throws InterruptedException {
         if (typed.isEmpty()) {
             return typed;
         }
@@ -77,7 +77,8 @@ record TypedNames(HostNames names, ClusterState seen) {
 
     /// The grammar has taken off the scheme, and a port that is one of etcd's usual ones.
     private Optional<Url> endpoint(Target typed) {
-        return endpoint(url -> url.brief().equalsIgnoreCase(typed.word()))
+        return endpoint(url -> url.brief().equalsIgnoreCase(typed.word())
+                        || (url.host() + ":" + url.port()).equalsIgnoreCase(typed.word()))
                 .or(() -> endpoint(url -> url.host().equalsIgnoreCase(typed.word())));
     }
 

@@ -39,6 +39,7 @@ final class FaultCheckTest {
         "failed to open database: open /var/lib/etcd2/member/snap/db: permission denied",
         "Failed to load environment files",
         "status=217/USER",
+        "status=200/CHDIR",
         "listen tcp 0.0.0.0:2380: bind: address already in use",
         "listen tcp 10.0.1.2:2380: bind: cannot assign requested address",
         "flag provided but not defined: -nmae",

@@ -26,6 +26,7 @@ final class TypedNamesTest {
         assertThat(meant("10.0.1.2")).isEqualTo(Scene.id(2));
 
         scene.silent(2);
+        assertThat(meant("10.0.1.2:2379")).isEqualTo(Scene.id(2));
         assertThat(meant("10.0.1.2")).isEqualTo(Scene.id(2));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.question.Diagnose;
@@ -29,9 +30,10 @@ record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, S
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
-        if (member.filter(word -> !Address.isValid(word)).isPresent()) {
+        var named = member.map(word -> Url.parse(word).map(Url::brief).orElse(word));
+        if (named.filter(word -> !Address.isValid(word)).isPresent()) {
             return streams.misused("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
         }
-        return new ShellQuestion(new Diagnose(), member.map(Target::new), call, clock, streams).run();
+        return new ShellQuestion(new Diagnose(), named.map(Target::new), call, clock, streams).run();
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.engine.Planning;
+import dev.quorate.core.engine.TypedNames;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
@@ -131,7 +132,11 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
                 var seen = looks.at(cluster, question.details());
-                return new Told(cluster, seen, question.answer(member, seen, planner(cluster)));
+                return new Told(
+                        cluster,
+                        seen,
+                        question.answer(
+                                new TypedNames(cluster.names(), seen).inQuestion(member), seen, planner(cluster)));
             });
         }
     }
@@ -149,7 +154,11 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             return new Told(
                     told.cluster(),
                     seen,
-                    question.followUp(member, told.seen(), seen, planner(told.cluster()))
+                    question.followUp(
+                                    new TypedNames(told.cluster().names(), seen).inQuestion(member),
+                                    told.seen(),
+                                    seen,
+                                    planner(told.cluster()))
                             .orElseThrow());
         });
         later.stream().filter(told -> !all.contains(told)).forEach(this::print);
