@@ -145,16 +145,16 @@ with_directories() {
   done | sort -u
 }
 
-# The user tests a descriptor that root has opened, so a closed directory does not hide which files in it are closed too.
+# Tests a descriptor that root has opened, so a closed directory does not hide which files in it are closed too.
+# Only the real ids are the user's: access(2) goes by those, and the user cannot trace the process to read that descriptor.
 access() { # USER GROUP GROUPS; reads USE:PATH
   while IFS=: read -r use path; do
     changed=$(briefly 0.5 stat -L -c %Z -- "$path")
     case $? in 0) ;; 1) echo "$use MISSING 0 $path"; continue ;; *) return 1 ;; esac
     [ -f "$path" ] || [ -d "$path" ] || continue
-    case $use in READ) right=-r ;; WRITE) right=-w ;; *) right=-x ;; esac
-    # shellcheck disable=SC2016  # the user's shell expands it
-    answer=$(briefly 0.5 setpriv --reuid="$1" --regid="$2" --groups="$3" -- \
-      sh -c 'if test "$1" /proc/self/fd/0; then echo ALLOWED; else echo DENIED; fi' sh "$right" <"$path") || return 1
+    case $use in READ) right=-readable ;; WRITE) right=-writable ;; *) right=-executable ;; esac
+    answer=$(briefly 0.5 setpriv --ruid="$1" --rgid="$2" --groups="$3" -- \
+      find -L /proc/self/fd/0 -maxdepth 0 "$right" -printf ALLOWED -o -printf DENIED <"$path") || return 1
     echo "$use $answer $changed $path"
   done
 }
