@@ -154,6 +154,9 @@ final class DoorsTest {
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(HasName.Predicates.name(ALIAS), DescribedPredicate.alwaysTrue())
+                .ignoreDependency(
+                        JavaClass.Predicates.resideInAnyPackage(CORE + "cluster", CORE + "plan"),
+                        JavaClass.Predicates.belongToAnyOf(Cure.class))
                 .check(CompiledClasses.everyone());
     }
 

@@ -18,9 +18,8 @@ public final class AdviceOrder {
         /// The bot's own trouble makes all else doubtful, and no plan can run beside one that has halted.
         /// [StandingRun] chooses between `retry` and `abort`.
         BOT_OR_OPEN_RUN,
-        /// Any other repair could lose data now. [LostQuorum] asks for hosts that are away before it advises a
-        /// recovery,
-        /// and advises a restore last.
+        /// Any other repair could lose data now. [LostQuorum] first asks for hosts that are away, then advises a
+        /// recovery, and a restore last.
         DATA_AT_STAKE,
         /// A cause on a host or in the cluster. Curing it may bring the quorum back without loss.
         KNOWN_CAUSE,

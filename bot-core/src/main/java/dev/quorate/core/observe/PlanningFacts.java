@@ -16,9 +16,8 @@ public record PlanningFacts(ClusterReader cluster, Clock clock) {
     public enum Effort {
         /// For `diagnose`: all that the typed command would read, except the hashes of a large database.
         FULL,
-        /// For what scripts repeat, such as `health`. It also leaves out the contents of a large database, and does not
-        /// try
-        /// the members' next start.
+        /// For what scripts repeat, such as `health`. It also leaves out the contents of a large database, and the
+        /// members' next start.
         LIGHT
     }
 

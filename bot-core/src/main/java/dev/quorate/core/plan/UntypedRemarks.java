@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The meaning of a remark that is stored as text alone. These words are part of the store's format, and must not
-/// follow
-/// a change of today's sentences.
+/// follow a change of today's sentences.
 final class UntypedRemarks {
     private record Form(Kind kind, Pattern start) {
         /// `words` is a pattern for what follows the label. Its group, if it has one, is the host.
