@@ -141,10 +141,26 @@ public final class Advisor {
         if (cures.isEmpty()) {
             return cures;
         }
+        if (cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
+            cures.addAll(wayToAlternative(remedy, further));
+        }
         if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN && cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
             cures.add(refused.afterwards());
         }
         return introduced((refusal.why() + " " + remedy.caution()).strip() + " ", cures);
+    }
+
+    /// Work by hand may not apply, as when a host does not come back. So a remedy keeps one way that does without it.
+    private List<Cure> wayToAlternative(Remedy remedy, Set<BotCommand> followed) {
+        for (var cure : remedy.cures()) {
+            if (cure instanceof Cure.Command command && command.turn() == Cure.Turn.INSTEAD) {
+                var way = working(List.of(command), followed);
+                if (!way.isEmpty()) {
+                    return introduced(command.words() + " That does not work yet. ", way);
+                }
+            }
+        }
+        return List.of();
     }
 
     private boolean isRefused(Cure cure) {

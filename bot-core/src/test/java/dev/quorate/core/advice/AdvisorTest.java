@@ -119,4 +119,19 @@ class AdvisorTest {
                         .commands())
                 .containsExactly(REMOVE, RECOVER);
     }
+
+    @Test
+    void the_only_alternative_to_work_by_hand_is_kept_with_what_it_needs() {
+        refused.put(
+                START,
+                Remedy.byHand("Wait for it.")
+                        .or("If it is gone, remove it.", REMOVE)
+                        .thenAskAgain());
+        refused.put(REMOVE, Remedy.beforeAskingAgain("Reload systemd."));
+        var advice = on(Remedy.ask(START));
+
+        assertThat(Remedy.of(advice.next()).text())
+                .containsSubsequence("Wait for it.", "If it is gone", "Reload systemd.");
+        assertThat(advice.commands()).containsExactly(REMOVE.typed());
+    }
 }
