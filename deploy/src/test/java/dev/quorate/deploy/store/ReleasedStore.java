@@ -129,7 +129,8 @@ final class ReleasedStore {
             engine.handle(new Incoming(
                     new Account("unix", person),
                     place,
-                    "approve " + waiting.digest().brief() + " because it is right"));
+                    "approve " + waiting.digest().brief() + " on "
+                            + waiting.request().plan().ask().cluster() + " because it is right"));
         }
     }
 
