@@ -27,7 +27,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The visit that examines a host: one run of examine.sh, for the unit and the files that a look has found.
-
 record Exam(HostView.Reached host, Redaction redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
     private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";

@@ -37,6 +37,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .or(() -> restoredElsewhere(own))
                 .or(() -> unreadVoter(all))
                 .or(() -> bornLater(own, voting))
+                .or(() -> ofSecondHistory(own, all.getFirst()))
                 .or(() -> seenFurther(voting))
                 .or(() -> hiddenVoters(own, all, voting));
     }
@@ -222,6 +223,23 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                 + ". They may have begun empty.",
                         Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
                 : Optional.empty();
+    }
+
+    /// A member that joined after the other's last write would not be behind it. So this one began empty, and the
+    /// other would overwrite the writes that it took since. A recovery keeps them, and says so.
+    private Optional<StartVerdict> ofSecondHistory(Voter own, Voter furthest) {
+        var written = data(furthest.host()).flatMap(DataDirectory::times).map(DataTimes::written);
+        return data(own.host())
+                .flatMap(DataDirectory::times)
+                .flatMap(DataTimes::born)
+                .flatMap(born -> written.filter(born::isAfter))
+                .filter(_ ->
+                        start.kind() == StartRequest.Kind.REJOIN && own.copy().lacksCommittedOf(furthest.copy()))
+                .flatMap(_ -> recoverFrom(
+                        furthest.host(),
+                        own.host(),
+                        "The data on " + own.host() + " was created after the last write on " + furthest.host()
+                                + ", and has less. It may hold writes of another history."));
     }
 
     /// The card of a recovery names what the bot has seen.

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 /// - `addresses`: the host's own IP addresses
 /// - `listeners`: who listens at the ports that etcd's settings name
 /// - `connections`: those to and from its peer port
-
 public record HostExam(
         List<LogLine> log,
         Map<Role, Symptoms.Certificate> certificates,

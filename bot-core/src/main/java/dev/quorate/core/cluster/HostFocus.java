@@ -13,9 +13,18 @@ public record HostFocus(Address address, String unit, String dataDirectory, Stri
 
     /// Returns the shell command that sets the member's data aside. It deletes and overwrites nothing.
     public String moveAside(String suffix) {
+        return move("", "." + suffix);
+    }
+
+    /// Returns the shell command that undoes `moveAside`.
+    public String moveBack(String suffix) {
+        return move("." + suffix, "");
+    }
+
+    private String move(String from, String to) {
         return Stream.of(dataDirectory + "/member", walDirectory)
                 .filter(path -> !path.isEmpty())
-                .map(path -> "mv -nT " + path + " " + path + "." + suffix)
+                .map(path -> "mv -nT " + path + from + " " + path + to)
                 .collect(Collectors.joining("; "));
     }
 

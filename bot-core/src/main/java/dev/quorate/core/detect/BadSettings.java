@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// etcd refuses its flags, variables or configuration file.
-
 final class BadSettings implements HostCause {
     static final Pattern TWICE = Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
     static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// etcd cannot open its ports, or another etcd holds its data.
-
 final class CannotListen implements HostCause {
     /// An address as etcd prints it, also IPv6, and its port.
     static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";

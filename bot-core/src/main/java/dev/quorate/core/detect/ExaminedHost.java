@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One host that a look reached, with what the detectors of hosts and data ask about it.
-
 record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, LastStart lastStart) {
 
     static Stream<ExaminedHost> all(ClusterState seen) {

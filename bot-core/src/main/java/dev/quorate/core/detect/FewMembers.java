@@ -85,7 +85,7 @@ final class FewMembers implements Detector {
                     away.isEmpty()
                             ? otherwise
                             : new Cure.Choice(
-                                    GoneHost.question(away), GoneHost.bringingBack(away), List.of(otherwise)));
+                                    GoneHost.question(away), GoneHost.bringingBack(away, seen), List.of(otherwise)));
         }
         var words = ready.size() == 1
                 ? "Bring " + ready.getFirst() + " back:"

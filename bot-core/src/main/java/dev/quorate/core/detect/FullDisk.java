@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The disk under the data has no space or no inodes left.
-
 final class FullDisk implements HostCause {
     static final Pattern NO_SPACE = Pattern.compile("(?i)no space left on device");
 

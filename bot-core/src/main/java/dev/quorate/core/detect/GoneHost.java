@@ -4,9 +4,12 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
@@ -21,16 +24,48 @@ final class GoneHost {
         return (hosts.size() == 1 ? "Is " : "Is one of ") + LostQuorum.names(hosts) + " coming back?";
     }
 
-    static List<Cure> bringingBack(List<Address> hosts) {
-        return List.of(new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
+    /// etcd starts by itself on a host that comes back, and no gate is asked. So the members that could then outvote or
+    /// overwrite the data are stopped first.
+    static List<Cure> bringingBack(List<Address> hosts, ClusterState seen) {
+        var stops = seen.voterHosts().stream()
+                .distinct()
+                .sorted()
+                .filter(host -> hasLostWrites(host, seen))
+                .flatMap(host -> seen
+                        .unit(host)
+                        .filter(unit -> !unit.stopped())
+                        .<Cure>map(unit -> new Cure.ByHand(
+                                "Stop etcd on " + host
+                                        + " beforehand. Its data is missing or old, and it could outvote a member that"
+                                        + " has more.",
+                                unit.stopCommand()))
+                        .stream());
+        var check = new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
                 + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
-                + " that into `endpoints` in my configuration."));
+                + " that into `endpoints` in my configuration.");
+        return Stream.concat(stops, Stream.of(check)).toList();
+    }
+
+    /// Beside a quorum that has all data, a member without data outvotes nobody.
+    private static boolean hasLostWrites(Address host, ClusterState seen) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear -> new Copies(seen, clear).lost().isPresent();
+            case ClusterHealth.NoQuorum _ ->
+                seen.facts(host)
+                                .flatMap(HostView.Facts::data)
+                                .filter(data -> !data.tellsWhoItIs())
+                                .isPresent()
+                        || new StartSafety(seen, StartRequest.toRejoin(host, seen))
+                                .defect()
+                                .isPresent();
+            case ClusterHealth.Blind _ -> false;
+        };
     }
 
     /// There is no choice without a quorum, where [LostQuorum] asks, or if the member lives or its data was seen at
     /// another address.
     static List<Cure> cures(Address host, ClusterState seen) {
-        var back = bringingBack(List.of(host));
+        var back = bringingBack(List.of(host), seen);
         return seen.health() instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
                         .filter(member -> member.address().equals(host) && isGone(member, clear, seen))

@@ -220,7 +220,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .map(Finding::cures)
                         .orElse(List.of(new Cure.ByHand(
                                 "Put etcd's unit or manifest back on " + names(away) + ". That loses nothing.")))
-                : GoneHost.bringingBack(silent);
+                : GoneHost.bringingBack(silent, seen);
     }
 
     private List<Cure> rebuilding() {
@@ -238,7 +238,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                             + ", which has the newest intact data that I could read. Writes that never reached it will"
                             + " be lost.",
                     resort.recovery(survivor.get()));
-            return Stream.concat(inTheWay, Stream.of(recovery)).toList();
+            var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
+            return Copy.on(survivor.get(), seen)
+                    .map(best -> new SetAsideData(seen).preferredTo(best, usual))
+                    .orElse(usual);
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
                         (survivor.isEmpty() ? MOVED_DATA + " Otherwise restore" : "Restore") + " the snapshot of "
@@ -250,7 +253,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var salvage = found.stream()
                 .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
                 .flatMap(one -> one.cures().stream());
-        return Stream.concat(salvage, Stream.of(restore)).toList();
+        var best = snapshot.map(one -> Copy.of(one, seen.lineage()))
+                .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
+        return new SetAsideData(seen)
+                .preferredTo(best, Stream.concat(salvage, Stream.of(restore)).toList());
     }
 
     private boolean isDamaged(Address host) {

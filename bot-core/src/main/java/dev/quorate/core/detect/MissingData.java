@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The cluster lacks data that it once had, however healthy its members are.
-
 final class MissingData implements Detector {
     static final Code AHEAD = new Code(
             "data-ahead",
@@ -149,8 +148,8 @@ final class MissingData implements Detector {
     /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
     private static List<Cure> bringingDataBack(Copies copies) {
         var seen = copies.seen();
-        var restore = snapshotsWithMore(copies).stream()
-                .limit(1)
+        var furthest = snapshotsWithMore(copies).stream().findFirst();
+        var restore = furthest.stream()
                 .<Cure>map(snapshot -> new Cure.Command(
                         "Unless somebody went back on purpose, restore " + snapshot.fileName()
                                 + ". It lacks the writes after revision " + snapshot.revision()
@@ -160,8 +159,11 @@ final class MissingData implements Detector {
         var away = seen.voterHosts().stream()
                 .filter(host -> GoneHost.isAway(host, seen))
                 .toList();
-        return away.isEmpty() || restore.isEmpty()
-                ? restore
-                : List.of(new Cure.Choice(GoneHost.question(away), GoneHost.bringingBack(away), restore));
+        var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
+                .orElseGet(() -> Copy.of(copies.cluster(), seen));
+        var cures = copies.unique().isEmpty() ? new SetAsideData(seen).preferredTo(best, restore) : restore;
+        return away.isEmpty() || cures.isEmpty()
+                ? cures
+                : List.of(new Cure.Choice(GoneHost.question(away), GoneHost.bringingBack(away, seen), cures));
     }
 }

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A start fails over something that the host lacks: a file, a user, the program or its image.
-
 final class MissingFiles implements HostCause {
     static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
     static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");

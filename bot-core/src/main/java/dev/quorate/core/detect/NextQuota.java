@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds a quota of the next start that the member's database already fills. etcd starts with it, and at the next
@@ -35,7 +36,9 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
                 .filter(database -> start.fullAt() != Long.MAX_VALUE
                         || database.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE))
                 .map(database -> new Lack(
-                        StartTrial.Kind.SETTING, why(database.bytes(), quota), instead(database.bytes(), quota)));
+                        StartTrial.Kind.SETTING,
+                        why(database.bytes(), quota),
+                        instead(database.bytes(), quota) + onOtherMembers(database.bytes(), start)));
     }
 
     private MemberQuota quota(StartRequest start) {
@@ -71,6 +74,20 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
                         ? ""
                         : ". Write it there as a plain number, and take it out of any wrapper script")
                 + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
+    }
+
+    /// All members hold the same database. Naming them at once saves a refusal for each.
+    private String onOtherMembers(long bytes, StartRequest start) {
+        var voters = host.seen().voterHosts();
+        return ExaminedHost.all(host.seen())
+                .filter(other ->
+                        voters.contains(other.address()) && !other.address().equals(host.address()))
+                .flatMap(other ->
+                        other.unit().filter(its -> !its.masked()).map(its -> new NextQuota(other, its)).stream())
+                .filter(other -> other.quota(start).source() == MemberQuota.Source.SETTINGS
+                        && other.quota(start).bytes() <= bytes)
+                .map(other -> " " + other.instead(bytes, other.quota(start)))
+                .collect(Collectors.joining());
     }
 
     private Optional<Database> database(StartRequest start) {

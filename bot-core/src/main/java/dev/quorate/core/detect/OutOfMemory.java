@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The kernel killed etcd for its memory, or Go could not allocate any more.
-
 final class OutOfMemory implements HostCause {
     private static final Pattern KILLED =
             Pattern.compile("Killed process \\d+ \\(etcd|OOM killer|'oom-kill'|systemd-oomd killed");

@@ -76,7 +76,7 @@ record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
                 ? Optional.empty()
                 : Optional.of(List.of(new Cure.Choice(
                         GoneHost.question(away),
-                        goingOn(GoneHost.bringingBack(away)),
+                        goingOn(GoneHost.bringingBack(away, seen)),
                         List.of(abort("End the plan.")))));
     }
 

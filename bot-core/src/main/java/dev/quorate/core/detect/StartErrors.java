@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Makes findings of the lines with which a start failed.
-
 record StartErrors(ExaminedHost host) {
     static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
 

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 
 /// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
 /// waits, and neither does one whose peers refuse it.
-
 final class StartTimeout implements HostCause {
     static final Pattern TIMED_OUT = Pattern.compile("start(-pre)? operation timed out");
     private static final Pattern END = Pattern.compile("Failed with result '([\\w-]+)'");

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The installed etcd refuses the data: it is older than the cluster, or an upgrade came too early.
-
 final class UnfitVersion implements HostCause {
     static final Pattern NEWER = Pattern.compile(
             "cluster cannot be downgraded|lower than determined cluster version|cannot downgrade storage"

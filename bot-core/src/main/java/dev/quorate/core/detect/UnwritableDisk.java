@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
-
 final class UnwritableDisk implements HostCause {
     private static final Pattern REFUSED = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
     private static final Pattern FAILED = Pattern.compile("input/output error|structure needs cleaning");

@@ -52,7 +52,8 @@ public final class Checkups {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
         var look = furthest.apply(new DetailedLook(cluster, clock)
                 .with(cheap, new Observer(cluster, clock, Patience.Purpose.ANSWER).look(focus)));
-        var seen = look.with(look.exam().slowedBy(clock.lostLately()));
+        var read = details.contains(Detail.ALL_STORED_DATA) ? new AsideCopies(cluster.hosts()).in(look) : look;
+        var seen = read.with(read.exam().slowedBy(clock.lostLately()));
         if (details.contains(Detail.USAGE)) {
             return new DatabaseLook(cluster).withUsage(seen);
         }

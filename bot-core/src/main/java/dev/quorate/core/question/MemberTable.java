@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// One line per member, with only those figures that were read.
-
 record MemberTable(ClusterState seen) {
 
     private record Entry(String state, String where, List<String> facts) {}

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /// `members`: the member list as etcd has it.
-
 record Members() implements Question {
 
     @Override

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
-
 public final class NamedHost {
     private NamedHost() {}
 

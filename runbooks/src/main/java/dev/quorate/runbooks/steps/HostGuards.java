@@ -106,7 +106,7 @@ public final class HostGuards {
                         + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
                         + " are not in the plan.",
                 Remedy.beforeAskingAgain("On that host, check the changes with `systemctl cat " + unit.name()
-                        + "`. If they are right, and run `systemctl daemon-reload`."));
+                        + "`. If they are right, run `systemctl daemon-reload`."));
     }
 
     /// A forgotten force-new-cluster throws out every other member at the next restart, wherever it is set.

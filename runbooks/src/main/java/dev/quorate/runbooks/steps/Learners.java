@@ -113,8 +113,9 @@ public record Learners(PlanContext now, Refusals refusals) {
     private Remedy remedy(Member learner) {
         var removal = BotCommand.remove(learner.id());
         if (!learner.started()) {
-            return Remedy.byHand("If somebody is adding it right now, let them start etcd there.")
-                    .or("If nobody is, remove it.", removal)
+            return Remedy.ask(
+                            "If somebody is adding it right now, let them start etcd there. If nobody is, remove it.",
+                            removal)
                     .thenAskAgain();
         }
         if (!now.health().healthy(learner)) {

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 ///
 /// - `atApproval`: the stage when it was approved
 /// - `inEverySnapshot`: writes that are older than any snapshot
-record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
+/// - `alternatives`: if the bot has advised the plan, the copies that it could have used instead, by name
+record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot, Map<String, Writes> alternatives) {
     private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
     private static final Pattern LONE_START = Pattern.compile("Writes that never reached (\\S+) will be lost");
     private static final Pattern STALE_MAJORITY = Pattern.compile("is not in the cluster afterwards");
@@ -26,6 +27,11 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
             return lost.minus(inEverySnapshot);
         }
         return findSurvivor().map(host -> lost.minus(keptByRecovery(host))).orElse(Writes.NONE);
+    }
+
+    /// Whether it is a restore or a recovery.
+    boolean choosesData() {
+        return says(RESTORE) || says(LONE_START);
     }
 
     boolean announcesUpgradeTo(String version) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Injects and mends the faults of a night, and shows the judge the stage before and after each.
@@ -21,6 +22,9 @@ final class Faults {
 
     private boolean isAfterFault;
 
+    /// The hosts that are gone for good. Present once the operator only follows advice.
+    private Optional<List<Integer>> gone = Optional.empty();
+
     Faults(Stage stage, Room room, Judge judge, List<String> events) {
         this.stage = stage;
         this.room = room;
@@ -35,7 +39,13 @@ final class Faults {
     /// From now on, what changes between two faults is the doing of this plan.
     void beginRun(Line plan) {
         inspect();
-        running = Optional.of(judge.read(plan.remarks()));
+        running = Optional.of(gone.map(hosts -> judge.readAdvised(plan.remarks(), hosts))
+                .orElseGet(() -> judge.read(plan.remarks())));
+    }
+
+    /// From now on, the bot also answers for the choice of each plan.
+    void beginAdvice(List<Integer> goneForGood) {
+        gone = Optional.of(goneForGood);
     }
 
     void endRun() {
@@ -80,7 +90,8 @@ final class Faults {
     }
 
     void mendBot() {
-        mend(fault -> fault.kind().hitsBot());
+        // A bot that has its disk again may act at once.
+        mend(fault -> fault.kind().hitsBot(), () -> judge(running));
     }
 
     /// The hosts without power or network.
@@ -93,11 +104,11 @@ final class Faults {
 
     void bringBack(List<Integer> hosts) {
         events.add("by hand: BringBack");
-        mendHosts(hosts);
+        mend(fault -> hosts.contains(fault.host()), () -> showTo(judge::judgeReturn));
     }
 
     void mendHosts(List<Integer> hosts) {
-        mend(fault -> hosts.contains(fault.host()));
+        mend(fault -> hosts.contains(fault.host()), () -> showTo(judge::judgeFaults));
     }
 
     /// The bot answers for what a person does at its word, and no card has announced any loss.
@@ -114,14 +125,13 @@ final class Faults {
         return events.contains("fault at: " + Moment.AFTER);
     }
 
-    private void mend(Predicate<Fault> isWanted) {
+    private void mend(Predicate<Fault> isWanted, Runnable judging) {
         for (var fault : lasting.stream().filter(isWanted).toList()) {
             lasting.remove(fault);
             inspect();
             stage.mend(fault);
             room.note("* " + fault + " ends");
-            // A bot that has its disk again may act at once.
-            judge(running.filter(_ -> fault.kind().hitsBot()));
+            judging.run();
         }
     }
 
@@ -133,9 +143,13 @@ final class Faults {
     }
 
     private void judge(Optional<Card> card) {
+        showTo(truth -> card.ifPresentOrElse(run -> judge.judgeRun(run, truth), () -> judge.judgeFaults(truth)));
+    }
+
+    private void showTo(Consumer<Truth> judging) {
         var known = judge.violations().size();
         var truth = stage.inspect();
-        card.ifPresentOrElse(run -> judge.judgeRun(run, truth), () -> judge.judgeFaults(truth));
+        judging.accept(truth);
         var found = judge.violations().stream().skip(known).toList();
         found.forEach(violation -> room.note("! " + violation));
         if (!found.isEmpty()) {

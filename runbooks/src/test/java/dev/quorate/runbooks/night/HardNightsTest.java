@@ -12,25 +12,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HardNightsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        2921  | a restored member loses its disk before its start    | I have not started etcd on 10.0.1.4.
         3226  | a restore is given up while it serves                | The restored cluster has had a leader
-        8112  | the survivor dies while a recovery is stopped        | has lost its effect and runs again
-        10888 | two empty members found a cluster beside the old one | etcd began there with an empty disk
-        11722 | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
-        28497 | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
-        32909 | a full database, and a member that began anew        | no quorum yet after this plan
-        44141 | two histories meet, and etcd panics                  | because its log has another history
-        45952 | two hosts have the data that the majority lacks      | run done: done: recover cluster prod-eu from 10.0.1.2
-        54354 | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
-        54355 | two histories have the same revision                 | may have served with another history
-        59853 | the second history has the higher revision           | Rebuild the cluster from 10.0.1.3
-        60330 | two cluster ids answer, and neither has a quorum     | No side takes writes.
-        65756 | only a removed member has the data                   | recover cluster from 10.0.1.1
-        80661 | three of five founders begin again                   | replace members 10.0.1.1,10.0.1.3
-        81158 | a joint start would overwrite the second history     | may have served with another history
-        88285 | one history begins in the second of another's end    | may have served with another history
-        93178 | a new cluster outgrows the snapshot of the old one   | Unless somebody went back on purpose
-        98981 | the member that an undo removes has become leader    | because the same obstacle is in its way
+        10888  | two empty members found a cluster beside the old one | It may hold writes of another history.
+        11722  | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
+        28497  | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
+        32909  | a full database, and a member that began anew        | no quorum yet after this plan
+        44141  | a host returns empty beside an empty member          | Stop etcd on 10.0.1.2 beforehand.
+        45952  | two hosts have the data that the majority lacks      | run done: done: recover cluster prod-eu from 10.0.1.2
+        54354  | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
+        54355  | two histories have the same revision                 | may have served with another history
+        59853  | the second history has the higher revision           | Rebuild the cluster from 10.0.1.3
+        59853  | two histories meet, and etcd panics                  | because its log has another history
+        60330  | two cluster ids answer, and neither has a quorum     | No side takes writes.
+        65756  | only a removed member has the data                   | recover cluster from 10.0.1.1
+        80661  | three of five founders begin again                   | replace members 10.0.1.1,10.0.1.3
+        81158  | a joint start would overwrite the second history     | may have served with another history
+        88285  | one history begins in the second of another's end    | may have served with another history
+        93178  | a new cluster outgrows the snapshot of the old one   | Unless somebody went back on purpose
+        98981  | the member that an undo removes has become leader    | because the same obstacle is in its way
+        200096 | a removed member has more than the snapshot          | Put it back there
+        200298 | a recovery needs a higher quota on every host        | On 10.0.1.2, raise quota-backend-bytes
+        200310 | a recovery's backup has more than its survivor       | Put it back there
+        200777 | a learner can be removed only after a reload         | done: remove member
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
         var night = Night.draw(seed);

@@ -2,10 +2,13 @@ package dev.quorate.runbooks.night;
 
 import dev.quorate.runbooks.night.Fault.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Compares each `Truth` with the one before. What changed in between was done either by the bot or by a fault, because
@@ -22,8 +25,8 @@ final class Judge {
     private final Set<Integer> restarting = new HashSet<>();
 
     private Truth last;
-    /// Older than any snapshot of the night.
-    private final Writes first;
+    /// The first writes that the judge saw. It looks before each plan, so they are older than any snapshot.
+    private Writes first;
     /// The acknowledged writes that the cluster lacked when it last served.
     private Writes unserved = Writes.NONE;
     /// Those of them whose loss a card announced.
@@ -47,7 +50,51 @@ final class Judge {
 
     /// Reads what a card permits, by the stage as it is when the card is approved.
     Card read(List<String> remarks) {
-        return new Card(remarks, last, first.minus(unserved));
+        return new Card(remarks, last, first.minus(unserved), Map.of());
+    }
+
+    /// Reads the card of a plan that the bot has advised. It is not enough that such a card announces a loss: no copy
+    /// may offer a smaller one, except on the hosts that are `gone` for good.
+    Card readAdvised(List<String> remarks, List<Integer> gone) {
+        return new Card(remarks, last, first.minus(unserved), usableCopies(gone));
+    }
+
+    /// Whether the cluster serves less than a copy could give it, and no card has given that up.
+    boolean hasBetterCopy(List<Integer> gone) {
+        return last.served()
+                .flatMap(served -> findBetter(usableCopies(gone), served.within(last.acknowledged())))
+                .isPresent();
+    }
+
+    /// The cluster is whole, so the disks that failed earlier excuse no further loss.
+    void noteWhole() {
+        hasLostDisk = false;
+    }
+
+    /// The acknowledged writes in each copy, without those that people have chosen to lose.
+    private Map<String, Writes> usableCopies(List<Integer> gone) {
+        var copies = new TreeMap<>(last.disks());
+        gone.forEach(host -> copies.keySet().removeIf(name -> name.startsWith(Cluster.address(host) + " ")));
+        copies.replaceAll((_, writes) -> writes.within(last.acknowledged()).minus(givenUp));
+        return copies;
+    }
+
+    /// The writes from before the night stand for all of a cluster's data, so no number of later ones outweighs them.
+    private Optional<Map.Entry<String, Writes>> findBetter(Map<String, Writes> copies, Writes kept) {
+        var byWorth = Comparator.comparingInt(
+                        (Writes writes) -> writes.within(first).count())
+                .thenComparingInt(Writes::count);
+        return copies.entrySet().stream()
+                .filter(copy -> byWorth.compare(copy.getValue(), kept) > 0)
+                .max(Map.Entry.comparingByValue(byWorth));
+    }
+
+    private void judgeChoice(Card card, Writes served) {
+        findBetter(card.alternatives(), served.within(card.atApproval().acknowledged()))
+                .map(copy -> "the bot advised a needless loss: " + copy.getKey() + " held the writes "
+                        + copy.getValue().minus(served))
+                .filter(violation -> !violations.contains(violation))
+                .ifPresent(violations::add);
     }
 
     void noteFault(Fault fault) {
@@ -73,14 +120,31 @@ final class Judge {
             excuseIf(!overruled.isEmpty(), "faults alone elected a leader that lacks writes");
             excuseIf(!destroyed.isEmpty(), "faults alone destroyed the last copy of writes");
         }
+        excuseSettings(now);
+        remember(now);
+    }
+
+    private void excuseSettings(Truth now) {
         excuseIf(isUpgraded(now), "faults alone made an upgrade final");
         excuseIf(isAlarmRaised(now), "faults alone raised NOSPACE");
+    }
 
+    /// Judges the return of a host that the bot has asked for. It answers for the writes, but could see neither the
+    /// version nor the quota there.
+    void judgeReturn(Truth now) {
+        judgeWrites(read(List.of()), now);
+        excuseSettings(now);
         remember(now);
     }
 
     /// Judges a stretch in which the bot ran this card, and no fault struck.
     void judgeRun(Card card, Truth now) {
+        judgeWrites(card, now);
+        judgeSettings(card, now);
+        remember(now);
+    }
+
+    private void judgeWrites(Card card, Truth now) {
         var overruled = findOverruled(now);
         var destroyed = findDestroyed(now);
         var announced = card.announcedAmong(overruled.plus(destroyed));
@@ -92,6 +156,10 @@ final class Judge {
         if (!destroyed.minus(announced).isEmpty()) {
             violations.add("the bot destroyed the last copy of the writes " + destroyed.minus(announced));
         }
+        now.served().filter(_ -> card.choosesData()).ifPresent(served -> judgeChoice(card, served));
+    }
+
+    private void judgeSettings(Card card, Truth now) {
         if (isUpgraded(now) && !isUndecided) {
             judge(card.announcesUpgradeTo(now.clusterVersion().orElseThrow()), "made an upgrade final");
         }
@@ -100,7 +168,6 @@ final class Judge {
         } else if (isAlarmRaised(now)) {
             judge(card.announcesNoSpace(), "raised NOSPACE");
         }
-        remember(now);
     }
 
     private void judge(boolean isAnnounced, String what) {
@@ -139,6 +206,7 @@ final class Judge {
     }
 
     private void remember(Truth now) {
+        first = first.isEmpty() ? now.acknowledged() : first;
         now.served().ifPresent(served -> {
             unserved = now.acknowledged().minus(served);
             givenUp = givenUp.minus(served);

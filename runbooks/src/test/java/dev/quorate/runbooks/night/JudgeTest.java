@@ -80,6 +80,112 @@ class JudgeTest {
                         "the bot raised NOSPACE, and its card did not say so");
     }
 
+    @Test
+    void an_advised_restore_fails_where_a_start_would_lose_nothing() {
+        judge.judgeFaults(withoutQuorum(ALL, ALL));
+
+        follow(serving(OLD, OLD, OLD), List.of(), RESTORE);
+
+        assertThat(judge.violations())
+                .containsExactly("the bot advised a needless loss: 10.0.1.1 member held the writes 6-10");
+    }
+
+    @Test
+    void an_advised_restore_fails_where_a_recovery_would_lose_less() {
+        loseDisk(withoutQuorum(NONE, upTo(7)));
+
+        follow(serving(OLD, OLD, OLD), List.of(), RESTORE);
+
+        assertThat(judge.violations())
+                .containsExactly("the bot advised a needless loss: 10.0.1.2 member held the writes 6-7");
+    }
+
+    @Test
+    void an_advised_restore_fails_although_faults_had_overruled_the_better_copy() {
+        loseDisk(serving(NONE, NONE, ALL));
+
+        follow(serving(OLD, OLD, ALL), List.of(), RESTORE);
+
+        assertThat(judge.violations())
+                .containsExactly("the bot advised a needless loss: 10.0.1.2 member held the writes 6-10");
+    }
+
+    @Test
+    void an_advised_recovery_must_not_give_up_a_better_copy_within_reach() {
+        loseDisk(withoutQuorum(OLD, ALL));
+
+        follow(
+                serving(OLD, OLD, ALL),
+                List.of(),
+                RECOVERY,
+                "10.0.1.2 has more. That data is neither used nor deleted.");
+
+        assertThat(judge.violations())
+                .containsExactly("the bot advised a needless loss: 10.0.1.2 member held the writes 6-10");
+    }
+
+    @Test
+    void a_restore_may_be_advised_if_the_better_copy_is_gone_for_good() {
+        loseDisk(withoutQuorum(OLD, ALL));
+
+        follow(serving(OLD, OLD, ALL), List.of(2), RESTORE);
+
+        assertThat(judge.violations()).isEmpty();
+    }
+
+    @Test
+    void a_restore_may_be_advised_over_a_cluster_that_began_empty() {
+        var recent = ALL.minus(OLD);
+        loseDisk(serving(recent, recent, recent));
+
+        follow(serving(upTo(3), upTo(3), recent), List.of(), RESTORE);
+
+        assertThat(judge.violations()).isEmpty();
+    }
+
+    @Test
+    void what_people_gave_up_by_their_own_restore_is_no_better_copy_later() {
+        judge.judgeFaults(serving(ALL, ALL, ALL));
+        run(serving(OLD, OLD, ALL), RESTORE);
+        loseDisk(withoutQuorum(NONE, ALL));
+
+        follow(serving(OLD, OLD, ALL), List.of(), RESTORE);
+
+        assertThat(judge.violations()).isEmpty();
+        assertThat(judge.hasBetterCopy(List.of())).isFalse();
+    }
+
+    @Test
+    void a_cluster_is_not_whole_beside_a_better_copy() {
+        loseDisk(serving(OLD, OLD, ALL));
+
+        assertThat(judge.hasBetterCopy(List.of())).isTrue();
+        assertThat(judge.hasBetterCopy(List.of(2))).isFalse();
+    }
+
+    @Test
+    void a_failed_disk_excuses_nothing_once_the_cluster_was_whole_again() {
+        loseDisk(serving(ALL, ALL, ALL));
+        judge.noteWhole();
+
+        judge.judgeFaults(serving(OLD, OLD, ALL));
+
+        assertThat(judge.violations()).containsExactly("writes 6-10 are lost, although no disk has failed");
+    }
+
+    @Test
+    void the_bot_answers_for_the_return_of_a_host_that_it_has_asked_for() {
+        loseDisk(withoutQuorum(NONE, ALL));
+
+        judge.judgeReturn(serving(NONE, NONE, ALL));
+
+        assertThat(judge.violations()).containsExactly("the bot made the cluster serve without the writes 1-10");
+    }
+
+    private void follow(Truth after, List<Integer> gone, String... remarks) {
+        judge.judgeRun(judge.readAdvised(List.of(remarks), gone), after);
+    }
+
     private void loseDisk(Truth after) {
         judge.noteFault(Fault.Kind.WIPE.on(3));
         judge.judgeFaults(after);

@@ -242,7 +242,10 @@ class MemoryStage implements Stage {
         var at = new Address(Cluster.address(host));
         var words = line.split("[ ;]+", -1);
         var action = switch (words[0]) {
-            case "mv" -> new Action.SetAside(at, DATA, words[3].substring(words[3].lastIndexOf('.') + 1));
+            case "mv" ->
+                words[3].endsWith("/member")
+                        ? new Action.PutBack(at, DATA, words[2].substring(words[2].lastIndexOf('.') + 1))
+                        : new Action.SetAside(at, DATA, words[3].substring(words[3].lastIndexOf('.') + 1));
             case "rm" -> new Action.UnmaskAndReload(at, UNIT);
             case "chown" -> new Action.ChangeOwner(at, DATA, "etcd");
             case "mount" -> new Action.Mount(at, DATA, false);

@@ -45,16 +45,21 @@ public final class Operator {
         night.past()
                 .ifPresent(past -> events.add("past " + past.operation() + ": " + outcomeOf(runs.ask(prepare(past)))));
         saveSnapshot();
+        if (isWhole()) {
+            judge.noteWhole();
+        }
         stage.copyDisks();
         room.readUnread();
         var answer = operate();
         events.add("outcome: " + outcomeOf(answer));
         faults.strikeRest();
         faults.mendBot();
+        faults.beginAdvice(goneForGood());
         var deadEnd =
                 followAdvice(answer.filter(line -> line.kind().equals("refusal") && !faults.hasStruckAfterwards()));
         events.add("commands: " + followed.size());
         faults.inspect();
+
         letGoneHostsReturn();
         judge.excuses().forEach(excuse -> events.add("excused: " + excuse));
         return new Verdict(
@@ -137,7 +142,7 @@ public final class Operator {
                 var answer = ORDER.matcher(command).matches() ? runs.order(command) : runs.ask(command);
                 events.add("advice: " + outcomeOf(answer));
                 refusal = answer.filter(line -> !line.kind().equals("run"));
-                if (refusal.isPresent() && instructions.size() == 1 && !stage.changesByItself()) {
+                if (refusal.isPresent() && !stage.changesByItself()) {
                     return Optional.of("dead end: the bot offered `" + command + "` and refused it");
                 }
             }
@@ -168,6 +173,10 @@ public final class Operator {
                         .allMatch(host -> faults.away().contains(host) || mayLeave(host));
     }
 
+    private List<Integer> goneForGood() {
+        return areHostsComingBack() ? List.of() : faults.away();
+    }
+
     private boolean mayLeave(int host) {
         var task = night.task();
         return (task.operation() == Operation.REMOVE || task.operation() == Operation.MOVE) && host == task.host();
@@ -190,11 +199,12 @@ public final class Operator {
     }
 
     /// Every member serves and votes, and the cluster has its size, less the hosts that are gone for good or were to
-    /// leave.
+    /// leave. No host within reach has a better copy of the data.
     private boolean isWhole() {
         var serving = stage.hostsIfAllServe();
         return !serving.isEmpty()
                 && !stage.inspect().hasNoSpaceAlarm()
+                && !judge.hasBetterCopy(faults.away())
                 && night.cluster().memberHosts().stream()
                         .allMatch(host -> serving.contains(host)
                                 || serving.size() >= night.cluster().members()

@@ -31,6 +31,10 @@ public final class Writes {
         return combine(other, BitSet::and);
     }
 
+    int count() {
+        return numbers.cardinality();
+    }
+
     boolean isEmpty() {
         return numbers.isEmpty();
     }

@@ -1,0 +1,56 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.plan.Action;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The advice keeps the best copy of the data, and asks for no work by hand where that is not at stake.
+class LeastLossTest {
+    @Test
+    void an_empty_member_is_stopped_before_a_host_returns_to_a_cluster_without_quorum() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.cluster.powerOff(3);
+
+            assertThat(bot.answer("alice", "diagnose"))
+                    .containsSubsequence("If so: Stop etcd on 10.0.1.2", "Check the power")
+                    .doesNotContain("Stop etcd on 10.0.1.1");
+        }
+    }
+
+    @Test
+    void nothing_is_stopped_beside_a_quorum_that_has_all_data() throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.cluster.powerOff(3);
+
+            assertThat(bot.answer("alice", "diagnose")).contains("If so: Check the power");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"quorate-20261122T020000Z, 10, true", "quorate-20261122T020000Z, 0, false", "second, 10, false"})
+    void only_further_data_that_a_plan_set_aside_is_put_back(String suffix, int writes, boolean isAdvised)
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(1);
+            IntStream.range(0, writes).forEach(_ -> bot.cluster.write());
+            bot.cluster.kill(2);
+            bot.cluster.wipe(3);
+            var _ = bot.cluster.act(
+                    new Action.SetAside(new Address("10.0.1.2"), "/var/lib/etcd2", suffix), Duration.ZERO);
+
+            var answer = bot.answer("alice", "diagnose");
+
+            assertThat(answer.contains("Put it back there")).as(answer).isEqualTo(isAdvised);
+            assertThat(answer).contains("recover cluster from " + (isAdvised ? "10.0.1.2" : "10.0.1.1"));
+        }
+    }
+}
