@@ -21,8 +21,11 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -229,7 +232,12 @@ public abstract class JournalContract {
         /// A text that was cut in the middle of a surrogate pair. Used in values, never in keys.
         private static final String CUT = "half a pair \ud83d";
 
+        private static final int MOST_NESTED = 3;
+
         private final SplittableRandom random;
+
+        /// The records that are being made. A cure holds cures, so its lists must end somewhere.
+        private final Deque<Class<?>> unfinished = new ArrayDeque<>();
 
         /// The kinds of a sealed type take turns. Chance would leave one out whenever a new kind shifts the draws.
         private final Map<Class<?>, Integer> turns = new HashMap<>();
@@ -349,6 +357,7 @@ public abstract class JournalContract {
         }
 
         private Object made(Class<?> shape) {
+            unfinished.push(shape);
             try {
                 var parts = Arrays.stream(shape.getRecordComponents()).toList();
                 var types = parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
@@ -359,6 +368,8 @@ public abstract class JournalContract {
                 return shape.getDeclaredConstructor(types).newInstance(values);
             } catch (ReflectiveOperationException e) {
                 throw new LinkageError("the samples need a rule for " + shape, e);
+            } finally {
+                unfinished.pop();
             }
         }
 
@@ -366,7 +377,7 @@ public abstract class JournalContract {
             if (shape == Optional.class) {
                 return random.nextBoolean() ? Optional.of(value(parts[0])) : Optional.empty();
             }
-            var size = random.nextInt(4);
+            var size = Collections.frequency(unfinished, unfinished.peek()) < MOST_NESTED ? random.nextInt(4) : 0;
             if (shape == List.class || shape == Set.class) {
                 var many = Stream.generate(() -> value(parts[0])).limit(size);
                 return shape == List.class ? many.toList() : many.collect(Collectors.toSet());

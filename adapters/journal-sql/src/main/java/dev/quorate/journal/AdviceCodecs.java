@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Stores remarks and remedies. Older formats have a string in their place. A string is still written where it says
+/// Stores remarks, remedies and commands. Older formats have a string in their place. A string is still written where
+/// it says
 /// everything, and an object otherwise.
 final class AdviceCodecs {
     private AdviceCodecs() {}
@@ -34,9 +35,10 @@ final class AdviceCodecs {
 
     private record StoredRemedy(Remedy.Use use, String caution, List<Cure> cures) {}
 
+    private record StoredCommand(BotCommand.Verb verb, String object, String clause) {}
+
     static SimpleModule module() {
         var module = new SimpleModule("advice");
-
         add(module, Remarks.class, Remarks::all, AdviceCodecs::remarks);
         add(
                 module,
@@ -51,11 +53,26 @@ final class AdviceCodecs {
         add(
                 module,
                 Remedy.class,
-                one -> one.equals(Remedy.byHand(one.text()))
-                        ? one.text()
-                        : new StoredRemedy(one.use(), one.caution(), one.cures()),
+                AdviceCodecs::stored,
                 textOr(Remedy::byHand, StoredRemedy.class, one -> new Remedy(one.use(), one.caution(), one.cures())));
+        add(
+                module,
+                BotCommand.class,
+                one -> one.equals(BotCommand.parse(one.typed()))
+                        ? one.typed()
+                        : new StoredCommand(one.verb(), one.object(), one.clause()),
+                textOr(
+                        BotCommand::parse,
+                        StoredCommand.class,
+                        one -> new BotCommand(one.verb(), one.object(), one.clause())));
         return module;
+    }
+
+    private static Object stored(Remedy remedy) {
+        var words = remedy.cures().isEmpty() ? "" : remedy.cures().getFirst().words();
+        return remedy.equals(Remedy.byHand(words))
+                ? words
+                : new StoredRemedy(remedy.use(), remedy.caution(), remedy.cures());
     }
 
     private static Remarks remarks(JsonParser json, DeserializationContext context) throws IOException {

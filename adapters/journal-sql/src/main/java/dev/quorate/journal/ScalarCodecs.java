@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.MemberId;
@@ -35,7 +34,6 @@ final class ScalarCodecs {
         add(module, Address.class, Address::value, Address::new);
         add(module, Target.class, Target::word, Target::new);
         add(module, Digest.class, Digest::hex, Digest::new);
-        add(module, BotCommand.class, BotCommand::typed, BotCommand::parse);
         return module;
     }
 

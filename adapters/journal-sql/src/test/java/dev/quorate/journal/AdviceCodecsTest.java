@@ -50,6 +50,14 @@ final class AdviceCodecsTest {
     }
 
     @Test
+    void a_command_keeps_parts_that_its_text_does_not_tell_apart() {
+        assertStoredAs(
+                BotCommand.class,
+                BotCommand.add("etcd at home", new Address("10.0.1.4")),
+                "{'verb':'add-member','object':'etcd at home','clause':'10.0.1.4'}");
+    }
+
+    @Test
     void a_remark_keeps_a_kind_that_its_text_does_not_tell() {
         assertStoredAs(
                 Remarks.class,
