@@ -80,12 +80,14 @@ final class Judge {
     }
 
     /// The writes from before the night stand for all of a cluster's data, so no number of later ones outweighs them.
+    /// Nor is a copy better that went on after a loss: to choose it would lose the writes that it lacks.
     private Optional<Map.Entry<String, Writes>> findBetter(Map<String, Writes> copies, Writes kept) {
         var byWorth = Comparator.comparingInt(
                         (Writes writes) -> writes.within(first).count())
                 .thenComparingInt(Writes::count);
         return copies.entrySet().stream()
                 .filter(copy -> byWorth.compare(copy.getValue(), kept) > 0)
+                .filter(copy -> copy.getValue().hasFirstDifference(kept.minus(givenUp)))
                 .max(Map.Entry.comparingByValue(byWorth));
     }
 

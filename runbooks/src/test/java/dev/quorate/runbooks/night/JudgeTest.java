@@ -144,6 +144,20 @@ class JudgeTest {
     }
 
     @Test
+    void a_recovery_may_be_advised_over_a_cluster_that_fell_back_and_went_on() {
+        var wentOn = ALL.minus(upTo(6)).plus(OLD);
+        loseDisk(serving(wentOn, upTo(6), wentOn));
+
+        follow(
+                serving(upTo(6), upTo(6), wentOn),
+                List.of(),
+                RECOVERY,
+                "What they took is not in the cluster afterwards.");
+
+        assertThat(judge.violations()).isEmpty();
+    }
+
+    @Test
     void what_people_gave_up_by_their_own_restore_is_no_better_copy_later() {
         judge.judgeFaults(serving(ALL, ALL, ALL));
         run(serving(OLD, OLD, ALL), RESTORE);

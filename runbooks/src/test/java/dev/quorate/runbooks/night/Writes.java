@@ -39,6 +39,12 @@ public final class Writes {
         return numbers.isEmpty();
     }
 
+    /// Whether this set has the earliest of the writes that only one of the two has.
+    boolean hasFirstDifference(Writes other) {
+        var first = combine(other, BitSet::xor).numbers.nextSetBit(0);
+        return first >= 0 && numbers.get(first);
+    }
+
     private Writes combine(Writes other, BiConsumer<BitSet, BitSet> operation) {
         var result = (BitSet) numbers.clone();
         operation.accept(result, other.numbers);
