@@ -35,9 +35,9 @@ final class GoneHost {
                         .unit(host)
                         .filter(unit -> !unit.stopped())
                         .<Cure>map(unit -> new Cure.ByHand(
-                                "Stop etcd on " + host
-                                        + " beforehand. Its data is missing or old, and it could outvote a member that"
-                                        + " has more.",
+                                "Stop etcd on " + host + " before you bring back " + LostQuorum.names(hosts)
+                                        + ". The data on " + host
+                                        + " is missing or old, and that member could outvote one that has more.",
                                 unit.stopCommand()))
                         .stream());
         var check = new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)

@@ -50,9 +50,8 @@ record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
     }
 
     private boolean advisesIt(Finding finding) {
-        return !finding.cures().isEmpty()
-                && mildest(finding).cures().stream()
-                        .anyMatch(cure -> cure instanceof Cure.Command command && isAsked(command.request()));
+        return answerYes(finding).orElse(finding.cures()).stream()
+                .anyMatch(cure -> cure instanceof Cure.Command command && isAsked(command.request()));
     }
 
     /// A member that is to be replaced with others may be replaced alone.
@@ -67,11 +66,18 @@ record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
                 ? Remark.of(Remark.Kind.CAUSE, first.summary())
-                : Remark.of(Remark.Kind.MILDER, first.summary() + " " + FindingText.firstCure(mildest(first)));
+                : Remark.of(Remark.Kind.MILDER, first.summary() + " " + FindingText.inOneLine(milder(first)));
+    }
+
+    /// An answer is given whole, because its first step may only prepare the next.
+    private static List<Cure> milder(Finding finding) {
+        return answerYes(finding).orElseGet(() -> List.of(finding.cures().getFirst()));
     }
 
     /// Whoever asks for the plan has answered the question with no, so the other answer is the milder one.
-    private static Finding mildest(Finding finding) {
-        return finding.cures().getFirst() instanceof Cure.Choice choice ? finding.withCures(choice.yes()) : finding;
+    private static Optional<List<Cure>> answerYes(Finding finding) {
+        return !finding.cures().isEmpty() && finding.cures().getFirst() instanceof Cure.Choice choice
+                ? Optional.of(choice.yes())
+                : Optional.empty();
     }
 }

@@ -79,7 +79,13 @@ public final class FindingText {
 
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
-        return finding.cures().getFirst().spelledOut().stream()
+        return inOneLine(List.of(finding.cures().getFirst()));
+    }
+
+    /// These cures, one after the other, in one line.
+    public static String inOneLine(List<Cure> cures) {
+        return cures.stream()
+                .flatMap(cure -> cure.spelledOut().stream())
                 .map(FindingText::inOneLine)
                 .collect(Collectors.joining(" "));
     }

@@ -17,7 +17,7 @@ class HardNightsTest {
         11722  | the only host of a restore has a newer etcd          | The cluster will run etcd 3.5
         28497  | a founder is away while the others begin anew        | Is 10.0.1.1 coming back?
         32909  | a full database, and a member that began anew        | no quorum yet after this plan
-        44141  | a host returns empty beside an empty member          | Stop etcd on 10.0.1.2 beforehand.
+        44141  | a host returns empty beside an empty member          | Stop etcd on 10.0.1.2 before you bring back
         45952  | two hosts have the data that the majority lacks      | run done: done: recover cluster prod-eu from 10.0.1.2
         54354  | two restored members lose their data                 | replace members 10.0.1.4,10.0.1.5
         54355  | two histories have the same revision                 | may have served with another history
