@@ -118,13 +118,15 @@ record Halts(RunId run, Ledger ledger, HaltDiagnosis diagnosis) {
             return takeBack();
         }
 
+        var hasFallenBack = Drift.hasRemovedMemberBack(progress, strange);
         var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
+                + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
                 + unreached(progress, seen)
                 + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
         if (!progress.touched()) {
             return halt(progress, why);
         }
-        var retryCanWork = !Drift.isForGood(strange);
+        var retryCanWork = !Drift.isForGood(strange) && !hasFallenBack;
         return needsPerson(
                 Sentences.lines(why, HaltedRunText.of(progress)), retryCanWork, diagnose(progress, seen, retryCanWork));
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 ///
 /// - facts about a host that a step has touched, except its machine id
 /// - a new boot id, once `Reboot` has put back what the boot took, and an etcd that the boot has started
-/// - members that this plan removes or adds, and the exit of etcd on a removed member
+/// - members that this plan removes or adds, and the exit of etcd on a removed member, but not its return to the list
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
 /// - all facts about members while a plan stops a cluster that served
@@ -55,6 +55,12 @@ public final class Drift {
             case "machine" -> Stream.of(one.was(), one.is()).noneMatch(id -> id.isEmpty() || isUnreached(id));
             default -> false;
         });
+    }
+
+    /// Whether a member that this run has removed is in the member list again. The cluster has then lost data.
+    public static boolean hasRemovedMemberBack(Progress run, List<Fingerprint.Difference> differences) {
+        return differences.stream()
+                .anyMatch(one -> isListedAgain(run.request().plan(), run.begun(), run.baseline(), one));
     }
 
     /// Whether all that differs is that a cluster without quorum has one again, and which members run for that.
@@ -106,7 +112,8 @@ public final class Drift {
         return differences.stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
                 .filter(difference -> !(difference.kind().equals("run") && leaving.contains(difference.subject())))
-                .filter(difference -> !isExplained(difference, ours, touched))
+                .filter(difference ->
+                        !isExplained(difference, ours, touched) || isListedAgain(plan, begun, baseline, difference))
                 .filter(difference -> !isStartedByBoot(plan, now, difference))
                 .filter(difference -> !isDisarmed(plan, begun, difference))
                 .filter(difference -> !isPromoted(plan, begun, difference))
@@ -156,6 +163,19 @@ public final class Drift {
             }
         });
         return new Fingerprint(facts);
+    }
+
+    /// etcd never gives out a removed id again. If it is back, the others have fallen back to old disks, or have
+    /// founded
+    /// the cluster again. The data of the removed member may then be the only copy.
+    private static boolean isListedAgain(
+            Plan plan, int begun, Fingerprint baseline, Fingerprint.Difference difference) {
+        return !isLost(baseline)
+                && difference.kind().equals("member")
+                && difference.was().isEmpty()
+                && explained(plan, begun)
+                        .anyMatch(fact ->
+                                fact instanceof Fact.Exit(var id) && id.hex().equals(difference.subject()));
     }
 
     /// etcd may raise an alarm for more members until the step that disarms it. That alarm is the reason for the plan.

@@ -97,6 +97,16 @@ class DriftTest {
         assertThat(unexplained(begun, bend)).as(name).isNotEmpty();
     }
 
+    @Test
+    void a_removed_member_that_is_listed_again_stops_the_run() {
+        var removed = scene(scene -> scene.gone(2)).state().fingerprint();
+        var fallenBack = Plans.scene().state().fingerprint();
+
+        assertThat(Drift.unexplained(Plans.replace(), 4, removed, fallenBack))
+                .extracting(Fingerprint.Difference::key)
+                .containsExactly("member/" + Scene.id(2));
+    }
+
     /// A healthy member's etcd exits once it is removed, a second before or after the step that stops its unit.
     @Test
     void a_removed_member_may_end_by_itself_and_a_survivor_may_not() {
