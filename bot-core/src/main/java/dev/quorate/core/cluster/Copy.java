@@ -155,6 +155,11 @@ public record Copy(
         return isByTerm ? extent.term() > other.extent.term() : extent.index() > other.extent.index();
     }
 
+    /// Whether this copy has more than is known of the other one, whose log may or may not make up for that.
+    public boolean mayBeAheadOf(Copy other) {
+        return isAheadOf(other) || (!other.isAheadOf(this) && extent.revision() > other.extent.revision());
+    }
+
     /// Whether the other copy knows of a committed entry that this one does not have. Such an entry was in the logs of
     /// a majority, so this member has lost data or never received it.
     public boolean lacksCommittedOf(Copy other) {

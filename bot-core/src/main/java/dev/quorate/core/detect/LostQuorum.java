@@ -240,7 +240,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                     resort.recovery(survivor.get()));
             var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
             return Copy.on(survivor.get(), seen)
-                    .map(best -> new SetAsideData(seen).preferredTo(best, usual))
+                    .map(best -> new SetAsideData(seen)
+                            .preferredTo(
+                                    best,
+                                    stoppingToCompare(survivor.get(), best).orElse(usual)))
                     .orElse(usual);
         }
         var restore = snapshot.<Cure>map(one -> new Cure.Command(
@@ -257,6 +260,23 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
         return new SetAsideData(seen)
                 .preferredTo(best, Stream.concat(salvage, Stream.of(restore)).toList());
+    }
+
+    /// The log of a member that runs is not read, and its database lags behind. So a snapshot or a directory that was
+    /// set aside may have more.
+    private Optional<List<Cure>> stoppingToCompare(Address survivor, Copy known) {
+        var rivals = Stream.concat(
+                new SetAsideData(seen).candidates().map(aside -> Copy.of(aside, seen.lineage())),
+                seen.catalog().best().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
+        var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
+        return seen.unit(survivor)
+                .filter(unit -> isUndecided && !unit.stopped())
+                .map(unit -> List.of(
+                        new Cure.ByHand(
+                                "A snapshot or a backup may have more data than " + survivor
+                                        + ". I can compare them only after you stop etcd on " + survivor + ".",
+                                unit.stopCommand()),
+                        new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)));
     }
 
     private boolean isDamaged(Address host) {

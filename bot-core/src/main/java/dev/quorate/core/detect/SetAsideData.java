@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Data that a plan has set aside, and that has more than anything else from which the cluster could be rebuilt.
 ///
@@ -21,9 +22,8 @@ record SetAsideData(ClusterState seen) {
 
     /// Returns how to recover from a directory that is ahead of `best`, or else the `usual` cures, which use `best`.
     List<Cure> preferredTo(Copy best, List<Cure> usual) {
-        var ahead = seen.aside().stream()
-                .filter(aside ->
-                        isOfThisHistory(aside) && Copy.of(aside, seen.lineage()).isAheadOf(best))
+        var ahead = candidates()
+                .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
                 .toList();
         return Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage()))).stream()
                 .flatMap(
@@ -34,6 +34,11 @@ record SetAsideData(ClusterState seen) {
                                 .stream())
                 .findFirst()
                 .orElse(usual);
+    }
+
+    /// The directories that could be offered.
+    Stream<AsideCopy> candidates() {
+        return seen.aside().stream().filter(this::isOfThisHistory);
     }
 
     /// A plan's suffixes sort by time.
