@@ -182,7 +182,8 @@ public final class HostSteps {
                 new HostCheck.DropInOnDisk(at, overrides.path(), Fingerprint.sha256(overrides.content())),
                 new Undo.By(
                         "delete the drop-in on " + at,
-                        List.of(new Action.RemoveDropIn(at, unit, overrides.path())),
+                        // If the undo of the start was skipped, nothing else makes systemd forget these settings.
+                        List.of(new Action.RemoveDropIn(at, unit, overrides.path()), new Action.Reload(at, unit)),
                         new HostCheck.DropInGone(at, overrides.path())),
                 30);
     }

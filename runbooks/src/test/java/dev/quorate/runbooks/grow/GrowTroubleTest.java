@@ -40,7 +40,8 @@ class GrowTroubleTest {
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.kinds())
                     .isEqualTo("Fence SetAside AddLearner WriteDropIn UnmaskAndReload Start"
-                            + " Fence SetAside RemoveDropIn RemoveMember PutBack UnmaskAndReload UnmaskAndStart");
+                            + " Fence SetAside RemoveDropIn Reload RemoveMember PutBack UnmaskAndReload"
+                            + " UnmaskAndStart");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
         }
