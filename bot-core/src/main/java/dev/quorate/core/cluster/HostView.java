@@ -184,6 +184,23 @@ public sealed interface HostView {
                     dependents);
         }
 
+        public Facts with(UnitFacts other) {
+            return new Facts(
+                    machineId,
+                    bootId,
+                    hostName,
+                    skew,
+                    new Unit(other),
+                    data,
+                    freeBytes,
+                    memberBytes,
+                    etcdVersion,
+                    tools,
+                    symptoms,
+                    toolVersions,
+                    dependents);
+        }
+
         public Facts with(DataDirectory other) {
             return new Facts(
                     machineId,

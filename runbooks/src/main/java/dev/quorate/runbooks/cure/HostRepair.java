@@ -67,17 +67,15 @@ record HostRepair(
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
     static Planned of(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
-        return Plans.reviewed(
-                seen,
-                switch (seen.health()) {
-                    case ClusterHealth.Blind _ ->
-                        Stray.in(seen)
-                                .filter(Stray::lacksItsDisk)
-                                .map(stray -> besideStray(ask, seen, stray, refusals, plan))
-                                .orElseGet(() -> refusals.unclear(seen));
-                    case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, seen, health), refusals, plan);
-                    case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, seen, refusals, plan);
-                });
+        return Plans.reviewed(seen, look -> switch (look.health()) {
+            case ClusterHealth.Blind _ ->
+                Stray.in(look)
+                        .filter(Stray::lacksItsDisk)
+                        .map(stray -> besideStray(ask, look, stray, refusals, plan))
+                        .orElseGet(() -> refusals.unclear(look));
+            case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, look, health), refusals, plan);
+            case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, look, refusals, plan);
+        });
     }
 
     /// A member that lists only itself founds a cluster of its own on the empty folder below its disk.

@@ -47,13 +47,14 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         if (!chosen.canStartAlone(cluster.seen())) {
             return new DatabaseRestore(ask, cluster, refusals, chosen).plan(stopping());
         }
-        return room().<Planned>map(refusal -> refusal)
+        var planned = room().<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Overrides.standingAlone(
                                 refusals,
                                 chosen.place(),
                                 LoneMember.needsSnapshot(cluster, chosen),
                                 Stamp.of(cluster.seen()))
                         .asPlan(forced -> joined(forced, others(), List.of())));
+        return HostGuards.withVersion(version(), others(), refusals, cluster.seen(), planned);
     }
 
     /// Computes the overrides for each joining host in turn; any of them may end in a refusal.
@@ -85,8 +86,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     private Optional<Refusal> room() {
         return others().stream()
-                .flatMap(place ->
-                        new HostGuards(refusals, cluster.seen(), place).spaceFor(version(), databaseBytes()).stream())
+                .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).space(databaseBytes()).stream())
                 .findFirst()
                 .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place()).spaceForCopy(cluster.generation()));
     }

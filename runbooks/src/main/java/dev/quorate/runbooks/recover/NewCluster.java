@@ -57,12 +57,13 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
 
     /// Makes the plan with the ids that etcd will compute, or refuses if a founder cannot restore.
     Planned plan(Refusals refusals, Function<Genesis, Planned> plan) {
-        return refusal(refusals)
+        var planned = refusal(refusals)
                 .<Planned>map(refusal -> refusal)
                 .or(() -> Genesis.of(token(), founders()).map(plan))
                 .orElseGet(() -> refusals.no(
                         "Two hosts have the same peer URL or would get the same name.",
                         Remedy.beforeAskingAgain("Correct their settings.")));
+        return HostGuards.withVersion(version(), places, refusals, cluster.seen(), planned);
     }
 
     private Optional<Refusal> refusal(Refusals refusals) {
@@ -75,10 +76,9 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                     "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
                     Remedy.beforeAskingAgain("Run it from a unit, or end that process.")));
         }
-        var version = version();
         return places.stream()
                 .flatMap(place -> withoutTool(refusals, place)
-                        .or(() -> new HostGuards(refusals, cluster.seen(), place).spaceFor(version, source.bytes()))
+                        .or(() -> new HostGuards(refusals, cluster.seen(), place).space(source.bytes()))
                         .stream())
                 .findFirst();
     }

@@ -53,7 +53,7 @@ public final class RecoverCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.reviewed(seen, byHealth(ask, seen));
+        return Plans.reviewed(seen, look -> byHealth(ask, look));
     }
 
     private static Planned byHealth(Ask ask, ClusterState seen) {

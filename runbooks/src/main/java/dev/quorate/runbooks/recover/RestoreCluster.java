@@ -43,14 +43,14 @@ public final class RestoreCluster implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
-        var cluster = new LostCluster(seen);
         return seen.health() instanceof ClusterHealth.Blind
                 ? refusals.unclear(seen)
-                : Plans.reviewed(
-                        seen,
-                        ServingCluster.of(cluster)
-                                .<Planned>flatMap(serving -> serving.lacksData(refusals))
-                                .orElseGet(() -> planFor(ask, cluster, refusals)));
+                : Plans.reviewed(seen, look -> {
+                    var cluster = new LostCluster(look);
+                    return ServingCluster.of(cluster)
+                            .<Planned>flatMap(serving -> serving.lacksData(refusals))
+                            .orElseGet(() -> planFor(ask, cluster, refusals));
+                });
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {

@@ -119,7 +119,7 @@ public final class ReplaceMember implements Runbook {
                         .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
                 .or(() -> guards.runs(failed.peerUrls().getFirst())
                         .map(refusal -> failed.started() ? refusal : addedWrongly(failed, refusals)))
-                .or(() -> guards.spaceFor(now.version()));
+                .or(guards::space);
     }
 
     /// A replacement keeps the peer URL, and here that URL is the mistake.

@@ -50,7 +50,7 @@ record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
             return MemberGuards.refusal(now, member)
                     .or(guards::unit)
                     .or(guards::directory)
-                    .or(() -> guards.spaceFor(now.version()))
+                    .or(guards::space)
                     .or(() -> new SimplerRemedies(refusals, stray.rest()).onHost(place))
                     .<Planned>map(refusal -> refusal)
                     .orElseGet(() -> Plans.joining(

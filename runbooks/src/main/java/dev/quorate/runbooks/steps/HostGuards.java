@@ -17,7 +17,9 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,14 +49,9 @@ public final class HostGuards {
                 .or(this::needsReload);
     }
 
-    /// Checks that the host has space for a member's data, and the version that the cluster runs.
-    public Optional<Refusal> spaceFor(Version running) {
-        return spaceFor(running, databaseBytes());
-    }
-
-    /// Checks space and version for a database whose size differs from the cluster's.
-    public Optional<Refusal> spaceFor(Version running, long databaseBytes) {
-        return space(databaseBytes).or(() -> version(running));
+    /// Checks that the host has space for the cluster's database.
+    public Optional<Refusal> space() {
+        return space(databaseBytes());
     }
 
     /// Returns the maximum database size of a member whose files take `memberBytes`.
@@ -267,7 +264,8 @@ public final class HostGuards {
                 + wal.member() + " of cluster " + wal.cluster();
     }
 
-    private Optional<Refusal> space(long databaseBytes) {
+    /// Checks the space for a database whose size differs from the cluster's.
+    public Optional<Refusal> space(long databaseBytes) {
         var needed = DiskSpace.forMember(databaseBytes);
         return refusals.because(
                 host.facts().freeBytes() < needed,
@@ -278,19 +276,33 @@ public final class HostGuards {
                         + " Otherwise ask again.");
     }
 
-    private Optional<Refusal> version(Version running) {
-        return host.facts()
-                .etcdVersion()
-                .filter(installed -> !installed.sameMinor(running) && !isUpgradingTo(installed, running))
-                .map(installed -> refusals.no(
-                        "etcd " + installed + " is installed on " + host.address() + ", but the cluster runs " + running
-                                + ". A repair must not mix minor versions.",
-                        Remedy.beforeAskingAgain("Install " + running + " there.")));
+    /// Returns what was planned, if these hosts have the version that the cluster runs. Otherwise the refusal names
+    /// each
+    /// that has another, and the further work that the plan needs.
+    public static Planned withVersion(
+            Version running, List<EtcdHost> places, Refusals refusals, ClusterState seen, Planned planned) {
+        var unfit = new ArrayList<>(places);
+        unfit.removeIf(place -> new HostGuards(refusals, seen, place).hasVersion(running));
+        if (unfit.isEmpty()) {
+            return planned;
+        }
+        var first = unfit.removeFirst();
+        var remedy = Remedy.beforeAskingAgain("Install " + running + " there.");
+        for (var other : unfit) {
+            remedy = remedy.then("Also install " + running + " on " + other.address() + ".");
+        }
+        var why = "etcd " + first.host().facts().etcdVersion().orElseThrow() + " is installed on " + first.address()
+                + ", but the cluster runs " + running + ". A repair must not mix minor versions.";
+        return WorkByHand.before(refusals.no(why, remedy), planned, seen);
+    }
+
+    private boolean hasVersion(Version running) {
+        return host.facts().etcdVersion().stream()
+                .allMatch(installed -> installed.sameMinor(running) || isUpgradingTo(installed, running));
     }
 
     /// During an upgrade a member may join with either version. One is under way if another member runs the new
-    /// version,
-    /// or if every host has it installed.
+    /// version, or if every host has it installed.
     private boolean isUpgradingTo(Version installed, Version running) {
         return seen.health() instanceof ClusterHealth.Clear health
                 && running.generation() == Generation.V3

@@ -90,7 +90,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .or(guards::unit)
                 .or(guards::directory)
                 .or(() -> guards.isSpent() ? Optional.empty() : guards.noLog())
-                .or(() -> guards.spaceFor(now.version()))
+                .or(guards::space)
                 .or(() -> listens(place))
                 .or(() -> staysProxy(place))
                 .<Planned>map(refusal -> refusal)

@@ -22,21 +22,25 @@ public final class Plans {
 
     /// Makes the plan if the cluster can be seen clearly and has a quorum, and refuses otherwise.
     public static Planned withQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
-        return switch (seen.health()) {
+        return reviewed(seen, look -> switch (look.health()) {
             case ClusterHealth.Blind _, ClusterHealth.NoQuorum _ ->
-                Refusals.nothingFor(ask).unclear(seen);
+                Refusals.nothingFor(ask).unclear(look);
             case ClusterHealth.Clear health -> {
-                var now = new PlanContext(ask, seen, health);
+                var now = new PlanContext(ask, look, health);
                 yield unplannable(now)
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> reviewed(seen, VersionHazards.on(now, plan.apply(now))));
+                        .orElseGet(() -> VersionHazards.on(now, plan.apply(now)));
             }
-        };
+        });
     }
 
     /// Completes what a runbook has planned: rival manifests are moved away, dependent units are started again, and
     /// the gate is asked about each start.
-    public static Planned reviewed(ClusterState seen, Planned planned) {
+    public static Planned reviewed(ClusterState seen, Function<ClusterState, Planned> plan) {
+        return WorkByHand.includingReloads(seen, look -> completed(look, plan.apply(look)));
+    }
+
+    private static Planned completed(ClusterState seen, Planned planned) {
         var whole = ManifestCopies.on(seen, planned);
         return whole instanceof Plan plan
                 ? new StartReview(seen, DependentSteps.on(seen, withStrandedWrites(seen, plan))).planned()
@@ -93,8 +97,9 @@ public final class Plans {
                         refusals, place, new Bootstrap(seats, name, List.of(peerUrl)), lifted, Stamp.of(now.seen()))
                 .asPlan(overrides -> plan.apply(new Joining(
                         place, peerUrl, now.health().id(), now.version(), overrides, Stamp.suffix(now.seen()))));
-        return planned instanceof Plan whole
+        var remarked = planned instanceof Plan whole
                 ? whole.remarking(lifted.map(LiftedQuota::remark).stream().toList())
                 : planned;
+        return HostGuards.withVersion(now.version(), List.of(place), refusals, now.seen(), remarked);
     }
 }

@@ -33,7 +33,12 @@ class HardNightsTest {
         200096 | a removed member has more than the snapshot          | Put it back there
         200298 | a recovery needs a higher quota on every host        | On 10.0.1.2, raise quota-backend-bytes
         200310 | a recovery's backup has more than its survivor       | Put it back there
-        200777 | a learner can be removed only after a reload         | done: remove member
+        700618 | a removed member is listed again during its removal  | The member that I removed is listed again
+        701249 | one host has another version and a low quota         | raise quota-backend-bytes
+        702186 | a backup has more than the survivor, which runs      | Put it back there
+        702796 | two hosts have another version than the survivor     | Also install 3.5.36 on 10.0.1.3.
+        702907 | a restore meets another version and a low quota      | raise quota-backend-bytes
+        703323 | an abort skips the stop of a learner without a quota | done: recover cluster
         """)
     void it_ends_with_a_whole_cluster_and_without_harm(long seed, String what, String words) {
         var night = Night.draw(seed);

@@ -154,6 +154,13 @@ class ReplaceRefusalsTest {
                         "mask has no effect"),
                 onHost("a unit that needs a reload", host -> host.needsReload = true, "has not read them yet"),
                 onHost(
+                        "a unit that needs a reload, and another minor version",
+                        host -> {
+                            host.needsReload = true;
+                            host.installed = Optional.of(new Version(3, 5, 30));
+                        },
+                        "must not mix minor versions"),
+                onHost(
                         "the log of another member",
                         host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
                         "the wrong host, the wrong disk or an old copy"),
