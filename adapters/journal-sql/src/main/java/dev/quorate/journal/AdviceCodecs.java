@@ -26,8 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Stores remarks, remedies and commands. Older formats have a string in their place. A string is still written where
-/// it says
-/// everything, and an object otherwise.
+/// it says everything, and an object otherwise.
 final class AdviceCodecs {
     private AdviceCodecs() {}
 

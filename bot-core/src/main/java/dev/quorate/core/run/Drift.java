@@ -166,8 +166,7 @@ public final class Drift {
     }
 
     /// etcd never gives out a removed id again. If it is back, the others have fallen back to old disks, or have
-    /// founded
-    /// the cluster again. The data of the removed member may then be the only copy.
+    /// founded the cluster again. The data of the removed member may then be the only copy.
     private static boolean isListedAgain(
             Plan plan, int begun, Fingerprint baseline, Fingerprint.Difference difference) {
         return !isLost(baseline)

@@ -277,8 +277,7 @@ public final class HostGuards {
     }
 
     /// Returns what was planned, if these hosts have the version that the cluster runs. Otherwise the refusal names
-    /// each
-    /// that has another, and the further work that the plan needs.
+    /// each that has another, and the further work that the plan needs.
     public static Planned withVersion(
             Version running, List<EtcdHost> places, Refusals refusals, ClusterState seen, Planned planned) {
         var unfit = new ArrayList<>(places);

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Lets one refusal name the work by hand that a plan needs, so that whoever does it and asks again is not refused
-/// again. Planning can go on past two obstacles: another version of etcd, and a reload that systemd is waiting for.
+/// Lets one refusal name several pieces of work by hand. Planning can go on past two obstacles: another version of
+/// etcd, and a reload that systemd is waiting for. Any other obstacle hides those behind it.
 final class WorkByHand {
     private WorkByHand() {}
 
