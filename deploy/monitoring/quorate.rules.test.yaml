@@ -192,3 +192,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateSnapshotTrouble", job="quorate", cluster="eu", code="snapshot-late"}', value: 1}
           - {labels: '{alertname="QuorateOffSiteCopyOld", job="quorate", cluster="eu"}', value: 1}
+
+  - name: a scrape's own label `cluster` does not let the quiet of one etcd hide the outage of another
+    interval: 1m
+    input_series:
+      - {series: 'up{job="quorate", cluster="k8s"}', values: 1x5}
+      - {series: 'quorate_ready{job="quorate", cluster="k8s"}', values: 1x5}
+      - {series: 'quorate_cluster_state{job="quorate", cluster="k8s", exported_cluster="eu", state="down"}', values: 1x5}
+      - {series: 'quorate_cluster_state{job="quorate", cluster="k8s", exported_cluster="us", state="down"}', values: 1x5}
+      - {series: 'quorate_cluster_quiet{job="quorate", cluster="k8s", exported_cluster="eu"}', values: 0x5}
+      - {series: 'quorate_cluster_quiet{job="quorate", cluster="k8s", exported_cluster="us"}', values: 1x5}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: QuorateClusterDown
+        exp_alerts:
+          - exp_labels: {job: quorate, cluster: k8s, exported_cluster: eu, severity: critical, origin: quorate}
+            exp_annotations: {summary: etcd cluster eu refuses writes or has no quorum. Ask Quorate to `diagnose`.}

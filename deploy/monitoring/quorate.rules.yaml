@@ -1,6 +1,7 @@
 # Alert rules for Prometheus, on Quorate's own metrics. The name of the job that scrapes it must begin with "quorate".
 # Send them to a pager, and not only to Quorate: its webhook ignores alerts with origin="quorate".
 # Each rule drops the label instance, so that an alert goes on when another bot takes the lead.
+# A scrape that adds its own label `cluster` renames Quorate's to `exported_cluster`, so the rules go by both.
 groups:
   - name: quorate-bot
     rules:
@@ -43,58 +44,58 @@ groups:
   - name: quorate-clusters
     rules:
       - alert: QuorateClusterDown
-        expr: max by (job, cluster) (quorate_cluster_state{state="down"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster) (quorate_cluster_state{state="down"}) == 1 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 1m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: etcd cluster {{ $labels.cluster }} refuses writes or has no quorum. Ask Quorate to `diagnose`.
+          summary: etcd cluster {{ or $labels.exported_cluster $labels.cluster }} refuses writes or has no quorum. Ask Quorate to `diagnose`.
       - alert: QuorateClusterUnseen
-        expr: max by (job, cluster) (quorate_cluster_state{state="unknown"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster) (quorate_cluster_state{state="unknown"}) == 1 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 5m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: Quorate cannot see etcd cluster {{ $labels.cluster }}. It may be healthy, or all its hosts may be down.
+          summary: Quorate cannot see etcd cluster {{ or $labels.exported_cluster $labels.cluster }}. It may be healthy, or all its hosts may be down.
       - alert: QuorateClusterDegraded
-        expr: max by (job, cluster) (quorate_cluster_state{state="degraded"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster) (quorate_cluster_state{state="degraded"}) == 1 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 15m
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: etcd cluster {{ $labels.cluster }} is degraded. Ask Quorate to `diagnose`.
+          summary: etcd cluster {{ or $labels.exported_cluster $labels.cluster }} is degraded. Ask Quorate to `diagnose`.
       - alert: QuorateRunNeedsPerson
-        expr: sum by (job, cluster) (quorate_open_runs{state=~"needs-person|stopped"}) > 0
+        expr: sum by (job, cluster, exported_cluster) (quorate_open_runs{state=~"needs-person|stopped"}) > 0
         for: 15m
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: A run on {{ $labels.cluster }} stands still halfway. Ask Quorate for `status`.
+          summary: A run on {{ or $labels.exported_cluster $labels.cluster }} stands still halfway. Ask Quorate for `status`.
       - alert: QuorateCertificateExpires
-        expr: min by (job, cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        expr: min by (job, cluster, exported_cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: A certificate ({{ $labels.kind }}) of {{ $labels.cluster }} has less than 14 days left. Ask Quorate for `certificates`.
+          summary: A certificate ({{ $labels.kind }}) of {{ or $labels.exported_cluster $labels.cluster }} has less than 14 days left. Ask Quorate for `certificates`.
       # Only for a cluster that has had a proven restore. To demand one everywhere, add:
-      #   or (max by (job, cluster) (quorate_cluster_quiet) unless on (job, cluster) quorate_last_proven_restore_timestamp_seconds)
+      #   or (max by (job, cluster, exported_cluster) (quorate_cluster_quiet) unless on (job, cluster, exported_cluster) quorate_last_proven_restore_timestamp_seconds)
       - alert: QuorateRestoreNotProven
-        expr: time() - max by (job, cluster) (quorate_last_proven_restore_timestamp_seconds) > 8 * 86400
+        expr: time() - max by (job, cluster, exported_cluster) (quorate_last_proven_restore_timestamp_seconds) > 8 * 86400
         for: 1h
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: No snapshot of {{ $labels.cluster }} was restored in a drill for 8 days. Ask Quorate for `snapshots`.
+          summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} was restored in a drill for 8 days. Ask Quorate for `snapshots`.
       # These findings leave the cluster's state at `healthy`. The bot knows the schedule, so no age is set here.
       - alert: QuorateSnapshotTrouble
-        expr: max by (job, cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 15m
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: The snapshots of {{ $labels.cluster }} need attention ({{ $labels.code }}). Ask Quorate to `diagnose`.
+          summary: The snapshots of {{ or $labels.exported_cluster $labels.cluster }} need attention ({{ $labels.code }}). Ask Quorate to `diagnose`.
       - alert: QuorateOffSiteCopyOld
-        expr: time() - max by (job, cluster) (quorate_last_offsite_snapshot_timestamp_seconds) > 8 * 86400
+        expr: time() - max by (job, cluster, exported_cluster) (quorate_last_offsite_snapshot_timestamp_seconds) > 8 * 86400
         for: 1h
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: The newest off-site snapshot of {{ $labels.cluster }} is over 8 days old. Ask Quorate for `snapshots`.
+          summary: The newest off-site snapshot of {{ or $labels.exported_cluster $labels.cluster }} is over 8 days old. Ask Quorate for `snapshots`.
       - alert: QuorateMembersDiffer
-        expr: max by (job, cluster) (quorate_findings{code=~"data-differs|snapshot-members-differ"}) > 0 unless on (job, cluster) quorate_cluster_quiet == 1
+        expr: max by (job, cluster, exported_cluster) (quorate_findings{code=~"data-differs|snapshot-members-differ"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1
         for: 1m
         labels: {severity: critical, origin: quorate}
         annotations:
-          summary: The members of {{ $labels.cluster }} hold different data. Ask Quorate to `diagnose`.
+          summary: The members of {{ or $labels.exported_cluster $labels.cluster }} hold different data. Ask Quorate to `diagnose`.

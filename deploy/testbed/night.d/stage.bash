@@ -1,9 +1,10 @@
 # shellcheck shell=bash disable=SC2154  # trials.bash has `root` and `lab`
-# The cluster, the bot, Prometheus and Alertmanager, somebody who reads the room, and somebody who looks at the page.
+# The cluster, the bot, Prometheus and Alertmanager, a pager, somebody who reads the room, and somebody who looks at the page.
 
 bot_address=127.0.0.1:9390
 prometheus_address=127.0.0.1:9090
 alertmanager_address=127.0.0.1:9093
+pager_address=127.0.0.1:9099
 started=()
 
 tell() { printf '\n%s  %s\n' "$(date -u +%T)" "$*"; }
@@ -26,22 +27,23 @@ set_stage() {
   tell "three hosts with etcd and a password, the bot, Prometheus and Alertmanager"
   deploy_lab up 3 --auth >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
   deploy_lab put story 'written before' >/dev/null
-  start_watching_bot
+  configure_bot
+  start_pager
   start_alertmanager
+  start_watching_bot
   start_prometheus
-  listen
-  sign_in
-  awaits "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{state="healthy"} == 1'
+  awaits "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{cluster="lab", state="healthy"} == 1'
 }
 
 end_night() {
   local status=$?
   kill "${started[@]}" 2>/dev/null || true
+  kill -CONT "${started[@]}" 2>/dev/null || true
   deploy_lab down >/dev/null
   if ((status == 0)); then rm -rf "$work"; else say "The room and the logs are in $work."; fi
 }
 
-start_watching_bot() {
+configure_bot() {
   local token
   for token in metrics alerts; do
     od -An -tx1 -N16 /dev/urandom | tr -d ' \n' | install -m 600 /dev/stdin "$work/$token-token"
@@ -49,18 +51,56 @@ start_watching_bot() {
   cat >>"$lab/quorate.yaml" <<YAML
 defaults: {watch: true}
 http: {listen: "$bot_address", metrics-token-file: $work/metrics-token, alerts-token-file: $work/alerts-token}
+alertmanager: {url: "http://$alertmanager_address", labels: {team: storage}}
+heartbeat: {url: "http://$pager_address/heartbeat", every: 10s}
 YAML
-  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
+}
+
+start_watching_bot() {
+  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >>"$work/bot.log" 2>&1 &
   bot=$!
   started+=("$bot")
   awaits "/readyz" fetch -o /dev/null "http://$bot_address/readyz"
+  listen
+  sign_in
 }
 
-# It repeats each alert every 20 s, which must not show in the room.
+# Stands for PagerDuty and for a dead man's switch. It keeps each request as one line: its path, and its body.
+start_pager() {
+  : >"$work/pager.log"
+  perl -MIO::Socket::INET -e '$| = 1; $server = IO::Socket::INET->new(LocalAddr => shift, Listen => 9, ReuseAddr => 1) or die $!;
+    while ($call = $server->accept) {
+      ($path) = <$call> =~ / (\S+)/ or next;
+      ($length, $body) = (0, "");
+      while (<$call>) { last unless /\S/; $length = $1 if /^content-length: (\d+)/i }
+      read $call, $body, $length;
+      print "$path ", $body =~ tr/\n//dr, "\n";
+      print $call "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+      close $call }' "$pager_address" >>"$work/pager.log" &
+  started+=($!)
+}
+
+# Prints each alert that the pager was sent.
+pages() { sed -n 's|^/page ||p' "$work/pager.log" | jq -cR 'fromjson? | .alerts[]'; }
+
+is_paged() { [[ -n $(pages | jq "select($1)") ]]; } # CONDITION for jq
+
+heartbeats() { grep -c '^/heartbeat' "$work/pager.log" || true; }
+
+# It sends the bot every alert, also its own, and repeats each every 20 s. Neither must show in the room.
 start_alertmanager() {
   cat >"$work/alertmanager.yaml" <<YAML
-route: {receiver: quorate, group_by: [alertname], group_wait: 2s, group_interval: 5s, repeat_interval: 20s}
+route:
+  receiver: quorate
+  group_by: [alertname]
+  group_wait: 2s
+  group_interval: 5s
+  repeat_interval: 20s
+  routes:
+    - {receiver: pager, matchers: ['team = storage'], group_by: ['...'], repeat_interval: 4h, continue: true}
+    - {receiver: quorate}
 receivers:
+  - {name: pager, webhook_configs: [{url: "http://$pager_address/page"}]}
   - name: quorate
     webhook_configs:
       - url: http://$bot_address/alerts
@@ -72,7 +112,8 @@ YAML
   unshare --mount --propagation private sh -c 'mount --bind "${0%/bin/*}/share" /usr/share && exec "$0" "$@"' \
     "$("$root/deploy/tools/prometheus-binary" prometheus-alertmanager)" --config.file="$work/alertmanager.yaml" --storage.path="$work/alertmanager" \
     --web.listen-address=$alertmanager_address --cluster.listen-address= >"$work/alertmanager.log" 2>&1 &
-  started+=($!)
+  alertmanager=$!
+  started+=("$alertmanager")
   awaits Alertmanager fetch -o /dev/null "http://$alertmanager_address/-/ready"
 }
 
@@ -89,7 +130,10 @@ global: {scrape_interval: 3s, evaluation_interval: 3s}
 rule_files: [etcd.rules.yaml, "$root/deploy/monitoring/quorate.rules.yaml"]
 alerting: {alertmanagers: [{static_configs: [{targets: ["$alertmanager_address"]}]}]}
 scrape_configs:
-  - {job_name: quorate, authorization: {credentials_file: metrics-token}, static_configs: [{targets: ["$bot_address"]}]}
+  - job_name: quorate
+    honor_labels: true
+    authorization: {credentials_file: metrics-token}
+    static_configs: [{targets: ["$bot_address"], labels: {cluster: monitoring}}]
   - {job_name: etcd, file_sd_configs: [{files: [etcd.json], refresh_interval: 3s}]}
 YAML
   scrape_etcd_at /metrics
@@ -107,12 +151,17 @@ has() { fetch "http://$prometheus_address/api/v1/query" --data-urlencode "query=
 
 # Keeps all that is said in the room, as the console's socket sends it: only that has each message's id. Every Debian has Perl.
 listen() {
+  local known
+  touch "$work/room.json"
+  known=$(wc -l <"$work/room.json")
   perl -MIO::Socket::UNIX -e '$| = 1; $room = IO::Socket::UNIX->new(shift) or die $!; print $room shift, "\n"; print while <$room>' \
-    "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >"$work/room.json" &
+    "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >>"$work/room.json" &
   listener=$!
   started+=("$listener")
-  awaits "carol in the room" grep -qs carol "$work/room.json"
+  awaits "carol in the room" is_greeted "$known"
 }
+
+is_greeted() { [[ $(tail -n "+$(($1 + 1))" "$work/room.json") == *carol* ]]; } # LINES to pass over
 
 # Prints the newest version of a message of the watch in one of these states. The last line may be half written.
 told() { jq -cR --arg states "$1" 'fromjson? | select(.kind == "incident" and (.state | test($states)))' "$work/room.json" | tail -n 1; } # STATES

@@ -36,6 +36,7 @@ final class DoorsTest {
             "command",
             "approval",
             "run",
+            "incident",
             "notice",
             "layout",
             "redaction",

@@ -49,7 +49,7 @@ final class CommandsPageTest {
             assertThat(grammar.parse(command)).as(command).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
             assertThat(CommandButton.of(command).isEmpty())
                     .as(command)
-                    .isEqualTo(offer.kind().equals(DECISIONS));
+                    .isEqualTo(offer.kind().equals(DECISIONS) && !offer.head().equals("ack"));
         }
         assertThat(Stream.of("please approve 7f3a", "quorate stop", "stop.", "/abort", "Stop", "logs " + "a".repeat(92))
                         .flatMap(text -> CommandButton.of(text).stream()))

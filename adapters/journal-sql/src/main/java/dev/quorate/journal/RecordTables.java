@@ -2,6 +2,7 @@ package dev.quorate.journal;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
@@ -86,6 +88,10 @@ final class RecordTables implements Journal {
     @Override
     public List<RunId> open() {
         return guard.asked(runs::open);
+    }
+
+    IncidentJournal incidents(Consumer<Checkpoint> onWritten) {
+        return new IncidentTables(database, runs, guard, onWritten);
     }
 
     Outbox outbox() {

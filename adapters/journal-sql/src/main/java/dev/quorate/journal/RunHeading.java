@@ -21,8 +21,8 @@ public record RunHeading(RunId run, String at, String cluster, Place place, Stri
         left join run_event f on f.run_id = r.id and f.sequence = 1
         left join run_event l on l.run_id = r.id
           and l.sequence = (select max(sequence) from run_event where run_id = r.id)
-        order by r.number desc
-        """;
+        where %s order by r.number desc
+        """.formatted(RunTables.IS_RUN);
 
     private static final JsonFactory JSON = new JsonFactory();
 

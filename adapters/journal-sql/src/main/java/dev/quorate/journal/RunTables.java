@@ -1,13 +1,14 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -17,6 +18,9 @@ import org.jdbi.v3.core.Jdbi;
 /// The tables `run` and `run_event` and every statement on them, in the SQL that SQLite and PostgreSQL share. Database
 /// exceptions pass through unchanged; the class that opened the database interprets them.
 final class RunTables {
+    /// A condition on the table `run`, as `r`.
+    static final String IS_RUN = "not " + IncidentTables.IS_INCIDENT;
+
     private final Jdbi database;
     private final OutboxTables outboxEntries;
     private final SealTable seals;
@@ -41,22 +45,26 @@ final class RunTables {
     Entry append(Entry entry, Journal.Notices about) {
         var body = codec.write(entry.run(), entry.sequence(), entry.event());
         database.useTransaction(transaction -> {
-            refuseUnlessNext(transaction, entry);
+            refuseUnlessNext(transaction, entry.run(), entry.sequence());
             if (entry.event() instanceof RunEvent.Proposed(var request, var place, _)) {
                 refuseUnlessFirst(entry);
-                insertRun(transaction, entry.run(), request, place);
+                var plan = request.plan();
+                insertRun(
+                        transaction,
+                        entry.run(),
+                        plan.ask().cluster().value(),
+                        place,
+                        plan.digest().hex());
             } else if (entry.sequence() == 1) {
                 throw refused(entry, "a run begins with its proposal");
             }
-            insertEvent(transaction, entry, body);
-            var sealed = seals.seal(
+            var sealed = insertSealed(
                     transaction,
-                    entry.run().value(),
+                    entry.run(),
                     entry.sequence(),
-                    entry.at().toString(),
-                    CoreShapes.kind(entry.event().getClass()),
-                    body,
-                    lastDelivery.getAsLong());
+                    entry.at(),
+                    entry.event().getClass(),
+                    body);
             var told = entry.event() instanceof RunEvent.Closed
                     ? SealTable.ended(transaction, entry.run().value(), sealed)
                     : sealed;
@@ -65,15 +73,15 @@ final class RunTables {
         return entry;
     }
 
-    private static void refuseUnlessNext(Handle transaction, Entry entry) {
+    static void refuseUnlessNext(Handle transaction, RunId run, long sequence) {
         var last = transaction
                 .createQuery("select coalesce(max(sequence), 0) from run_event where run_id = :run")
-                .bind("run", entry.run().value())
+                .bind("run", run.value())
                 .mapTo(Long.class)
                 .one();
-        if (last != entry.sequence() - 1) {
-            throw new JournalException(EventCodec.where(entry.run(), entry.sequence()) + " should follow "
-                    + (entry.sequence() - 1) + ", but the last one written is " + last
+        if (last != sequence - 1) {
+            throw new JournalException(EventCodec.where(run, sequence) + " should follow "
+                    + (sequence - 1) + ", but the last one written is " + last
                     + ": another bot is executing this run");
         }
     }
@@ -89,36 +97,48 @@ final class RunTables {
                 + CoreShapes.kind(entry.event().getClass()) + "`: " + why);
     }
 
-    private static void insertRun(Handle transaction, RunId run, Request request, Place place) {
+    static void insertRun(Handle transaction, RunId run, String cluster, Place place, String digest) {
         transaction
                 .createUpdate("""
                     insert into run (id, number, cluster, place_room, place_thread, digest)
                     select :id, coalesce(max(number), 0) + 1, :cluster, :room, :thread, :digest from run\
                     """)
                 .bind("id", run.value())
-                .bind("cluster", request.plan().ask().cluster().value())
+                .bind("cluster", cluster)
                 .bind("room", place.room())
                 .bind("thread", place.thread())
-                .bind("digest", request.plan().digest().hex())
+                .bind("digest", digest)
                 .execute();
     }
 
-    private static void insertEvent(Handle transaction, Entry entry, String body) {
+    Checkpoint insertSealed(Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
+        var kind = CoreShapes.kind(event);
         transaction
                 .createUpdate("""
                     insert into run_event (run_id, sequence, at, kind, body)
                     values (:run, :sequence, :at, :kind, :body)\
                     """)
-                .bind("run", entry.run().value())
-                .bind("sequence", entry.sequence())
-                .bind("at", entry.at().toString())
-                .bind("kind", CoreShapes.kind(entry.event().getClass()))
+                .bind("run", run.value())
+                .bind("sequence", sequence)
+                .bind("at", at.toString())
+                .bind("kind", kind)
                 .bind("body", body)
                 .execute();
+        return seals.seal(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
     }
 
     List<Entry> entries(RunId run) {
-        var rows = database.withHandle(handle -> handle.createQuery("""
+        var rows = stored(run);
+        var entries = new ArrayList<Entry>();
+        for (var row : rows) {
+            entries.add(row.entry(entries.size() + 1, codec));
+        }
+        refuseForged(run, rows);
+        return List.copyOf(entries);
+    }
+
+    List<StoredEvent> stored(RunId run) {
+        return database.withHandle(handle -> handle.createQuery("""
             select e.sequence, e.at, e.kind, e.body, r.digest
             from run_event e join run r on r.id = e.run_id
             where e.run_id = :run order by e.sequence\
@@ -132,18 +152,13 @@ final class RunTables {
                         row.getString("body"),
                         row.getString("digest")))
                 .list());
-        var entries = new ArrayList<Entry>();
-        for (var row : rows) {
-            entries.add(row.entry(entries.size() + 1, codec));
-        }
-        if (signatures.isOn()) {
-            refuseForged(run, rows);
-        }
-        return List.copyOf(entries);
     }
 
     /// Rejects events that no bot wrote, because votes are events and permit a run.
-    private void refuseForged(RunId run, List<StoredEvent> rows) {
+    void refuseForged(RunId run, List<StoredEvent> rows) {
+        if (!signatures.isOn()) {
+            return;
+        }
         var heads = seals.signedHeads(run.value());
         rows.stream()
                 .filter(row -> !heads.getOrDefault(row.sequence(), _ -> false).test(row))
@@ -154,16 +169,16 @@ final class RunTables {
     }
 
     List<RunId> runs() {
-        return ids("select id from run order by number desc");
+        return ids("select id from run r where " + IS_RUN + " order by number desc");
     }
 
     List<RunId> runs(ClusterName cluster) {
-        return database.withHandle(
-                handle -> handle.createQuery("select id from run where cluster = :cluster order by number desc")
-                        .bind("cluster", cluster.value())
-                        .mapTo(String.class)
-                        .map(RunId::new)
-                        .list());
+        return database.withHandle(handle -> handle.createQuery(
+                        "select id from run r where cluster = :cluster and " + IS_RUN + " order by number desc")
+                .bind("cluster", cluster.value())
+                .mapTo(String.class)
+                .map(RunId::new)
+                .list());
     }
 
     List<RunId> planned(String digest) {
@@ -180,8 +195,8 @@ final class RunTables {
         return ids("""
             select r.id from run r join run_event e on e.run_id = r.id
             where e.sequence = (select max(sequence) from run_event where run_id = r.id) and e.kind <> 'closed'
-            order by r.number\
-            """);
+            and %s order by r.number\
+            """.formatted(IS_RUN));
     }
 
     private List<RunId> ids(String query) {

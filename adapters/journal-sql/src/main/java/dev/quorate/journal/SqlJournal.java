@@ -2,6 +2,7 @@ package dev.quorate.journal;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Store;
@@ -95,6 +96,10 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
         return tables().open();
     }
 
+    public IncidentJournal incidents() {
+        return tables().incidents(end -> bookmark.ifPresent(mark -> mark.keep(end)));
+    }
+
     public Outbox outbox() {
         return tables().outbox();
     }
@@ -109,7 +114,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
 
     /// Returns journal, outbox and inbox on the same database. Disk space is included only if this machine can see it.
     public Store store() {
-        return new Store(this, outbox(), inbox());
+        return new Store(this, outbox(), inbox()).with(incidents());
     }
 
     /// Verifies the whole record against its hashes and against a checkpoint that was kept elsewhere.

@@ -90,7 +90,7 @@ public final class SqliteJournal extends SqlJournal {
 
     @Override
     public Store store() {
-        return new Store(this, outbox(), inbox(), new StateDisk(StateFiles.directory(file)));
+        return new Store(this, outbox(), inbox(), new StateDisk(StateFiles.directory(file))).with(incidents());
     }
 
     /// Blocks until the disk fails a write, and returns the reason. Nothing is written after that, because only

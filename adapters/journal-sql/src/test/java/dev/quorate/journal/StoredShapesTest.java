@@ -2,6 +2,7 @@ package dev.quorate.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunEvent;
 import java.lang.reflect.ParameterizedType;
@@ -25,6 +26,7 @@ final class StoredShapesTest {
         var shapes = new TreeMap<String, String>();
         add(RunEvent.class, shapes);
         add(Notice.class, shapes);
+        add(IncidentEvent.class, shapes);
         var now = shapes.entrySet().stream()
                 .map(shape -> shape.getKey() + ": " + shape.getValue() + "\n")
                 .collect(Collectors.joining());

@@ -22,13 +22,12 @@ final class BuiltIn {
                     "abort PLAN:PLAN?",
                     "end a halted run, and undo the steps that can be undone",
                     new Command.Orders(Order.ABORT)),
+            Command.of("ack", "say that you are on the incident", new Command.Acks()),
             Command.of("quiet TIME:TIME", "call nobody for a time, as in 2h, or `off`", new Command.Quiets()),
             Command.of("status RUN:RUN?", "open plans and runs, or one of them", new Command.Questions(Kind.STATUS)),
             Command.of("brief RUN:RUN?", "what was done, and what comes next", new Command.Questions(Kind.BRIEF)),
             Command.of(
-                    "history",
-                    "the last plans: who asked, who approved, how they ended",
-                    new Command.Questions(Kind.HISTORY)),
+                    "history", "the last incidents and plans, and how they ended", new Command.Questions(Kind.HISTORY)),
             Command.of(
                     "check upgrade VERSION:VERSION",
                     "whether an upgrade of etcd will work",

@@ -26,7 +26,8 @@ public record Colloquial(Grammar grammar, Known known) {
             Map.entry(
                     "(?:(?:take|make|save) (?:a )?|etcdctl )?(?:snapshot|backup)(?: save)?( on \\S+)?",
                     "save snapshot$1"),
-            Map.entry("(?:etcdctl )?defrag(?:ment)?(?: etcd)?( on \\S+)?", "defragment cluster$1"));
+            Map.entry("(?:etcdctl )?defrag(?:ment)?(?: etcd)?( on \\S+)?", "defragment cluster$1"),
+            Map.entry("ack(?:ed|ing|nowledged?)( on \\S+)?", "ack$1"));
 
     /// Parses a line that is addressed to the bot as a command, or as a shorthand for one.
     public static ParsedCommand command(Grammar grammar, String line) {
@@ -102,6 +103,9 @@ public record Colloquial(Grammar grammar, Known known) {
                 && (order == ParsedCommand.Order.STOP || order == ParsedCommand.Order.ABORT)) {
             return objection(text, sentence).or(errands::quiet).or(() -> hesitation(sentence));
         }
+        if (begun.meaning() instanceof Command.Acks) {
+            return objection(text, sentence).or(errands::acknowledgement);
+        }
         return begun.decides()
                 ? Optional.empty()
                 : errands.dryRun()
@@ -172,6 +176,8 @@ public record Colloquial(Grammar grammar, Known known) {
             case ParsedCommand.Question(var kind, var cluster, var word) ->
                 isCluster(cluster)
                         && (word.isEmpty() || kind == ParsedCommand.Kind.UPGRADE || isArgument(kind, lower(word)));
+            case ParsedCommand.Ack(var cluster, var word, _) ->
+                isCluster(cluster) && isCluster(word.map(ClusterName::new));
             case ParsedCommand.Wanted _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Recheck _,

@@ -33,6 +33,8 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
 
     record Quiets() implements Meaning {}
 
+    record Acks() implements Meaning {}
+
     static Command of(String phrase, String summary, Meaning meaning) {
         return new Command(Phrase.of(phrase), summary, meaning);
     }
@@ -46,13 +48,13 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
         return switch (meaning) {
             case Questions _, Inquires _, Rechecks _ -> QUESTIONS;
             case Asks _, Previews _ -> PLANS;
-            case Orders _, Approves _, Denies _, Withdraws _, Quiets _ -> DECISIONS;
+            case Orders _, Approves _, Denies _, Withdraws _, Quiets _, Acks _ -> DECISIONS;
         };
     }
 
-    /// Whether it is a vote or an order.
+    /// Whether it is a vote or an order. `ack` only stands among them in the help.
     boolean decides() {
-        return kind().equals(DECISIONS);
+        return kind().equals(DECISIONS) && !(meaning instanceof Acks);
     }
 
     /// Whether it is a question about no particular plan.

@@ -48,13 +48,14 @@ record Errands(Sentence sentence, Replies replies) {
     }
 
     Optional<ParsedCommand> quiet() {
-        return sentence.says(QUIET) ? Optional.of(keepQuiet("These words do not silence me.")) : Optional.empty();
+        return sentence.says(QUIET) ? Optional.of(keepQuiet()) : Optional.empty();
     }
 
-    private ParsedCommand keepQuiet(String why) {
+    private ParsedCommand keepQuiet() {
         var time = Durations.firstIn(String.join(" ", sentence.typed())).orElse("1h");
         return replies.advice(
-                why, "To keep me from calling anybody for " + time + ", say `" + replies.here("quiet " + time) + "`.");
+                "These words do not silence me.",
+                "To keep me from calling anybody for " + time + ", say `" + replies.here("quiet " + time) + "`.");
     }
 
     /// Whoever asks for a call must learn that nobody was called, even beside a cry for help.
@@ -81,7 +82,15 @@ record Errands(Sentence sentence, Replies replies) {
                             : replies.diagnosisAfter(
                                     "No plan is open, and `history` lists the last ones.", sentence.member()));
         }
-        return Optional.of(keepQuiet("I do not record acknowledgements."))
+        return acknowledgement();
+    }
+
+    /// `got it` may answer anything, and must not end the calls by accident.
+    Optional<ParsedCommand> acknowledgement() {
+        return Optional.of(replies.advice(
+                        "These words do not take an incident.",
+                        "If you are on it, say `" + replies.here("ack") + "`.",
+                        "ack"))
                 .filter(_ -> sentence.says(ACKNOWLEDGED) && !sentence.has("what|why|how|who|help"));
     }
 

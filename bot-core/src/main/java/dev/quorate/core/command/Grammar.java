@@ -159,6 +159,7 @@ public final class Grammar {
             case Command.Rechecks _ -> onPlan(command, rest, ParsedCommand.Recheck::new);
             case Command.Previews _ -> preview(rest);
             case Command.Quiets _ -> QuietWords.parse(rest);
+            case Command.Acks _ -> AckWords.parse(rest);
             case Command.Approves _ ->
                 onPlan(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), cluster(rest)));
             case Command.Withdraws _ -> onPlan(command, rest, ParsedCommand.Withdraw::new);

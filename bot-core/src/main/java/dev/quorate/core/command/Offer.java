@@ -113,7 +113,7 @@ public final class Offer {
     /// Returns the trailing clauses that the command accepts.
     private List<Field> clauses() {
         return switch (command.meaning()) {
-            case Command.Asks _, Command.Approves _, Command.Quiets _ -> List.of(CLUSTER, REASON);
+            case Command.Asks _, Command.Approves _, Command.Quiets _, Command.Acks _ -> List.of(CLUSTER, REASON);
             case Command.Orders _, Command.Inquires _ -> List.of(CLUSTER);
             case Command.Questions(var kind) -> isAboutClusters(kind) ? List.of(CLUSTER) : List.of();
             case Command.Denies _, Command.Withdraws _, Command.Rechecks _, Command.Previews _ -> List.of();

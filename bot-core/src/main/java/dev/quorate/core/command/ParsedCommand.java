@@ -60,6 +60,14 @@ public sealed interface ParsedCommand {
     /// Keeps the watch from beginning a message for this long. Zero ends that.
     record Quiet(Optional<ClusterName> cluster, Duration time, Optional<String> reason) implements ParsedCommand {}
 
+    /// Somebody takes an incident. `word` is its id, or its cluster.
+    record Ack(Optional<ClusterName> cluster, Optional<String> word, Optional<String> note) implements ParsedCommand {
+        /// Whether it names neither.
+        public boolean isBare() {
+            return cluster.isEmpty() && word.isEmpty();
+        }
+    }
+
     /// An order to the current run. `plan` is present if the user named one.
     record Control(Order order, Optional<String> plan, Optional<ClusterName> cluster) implements ParsedCommand {}
 

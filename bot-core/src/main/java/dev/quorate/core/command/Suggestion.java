@@ -21,9 +21,10 @@ public final class Suggestion {
     }
 
     /// Finds the one command whose leading words are these, but for a typo in each. Every word must fit, so that
-    /// `move leader` is never taken for `move member`.
+    /// `move leader` is never taken for `move member`. Too many ordinary words are one letter away from `ack`.
     static Optional<Command> meant(List<String> typed, List<Command> commands) {
         var near = commands.stream()
+                .filter(command -> !(command.meaning() instanceof Command.Acks))
                 .filter(command -> typos(typed, command).isPresent())
                 .collect(Collectors.groupingBy(
                         command -> typos(typed, command).orElseThrow(), TreeMap::new, Collectors.toList()));

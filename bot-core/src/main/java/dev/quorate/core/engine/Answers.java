@@ -9,6 +9,7 @@ import dev.quorate.core.notice.ApproversText;
 import dev.quorate.core.notice.BriefText;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.HistoryText;
+import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.UpgradeText;
 import dev.quorate.core.observe.Observer;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Answers to questions. They change nothing and work while a run is under way.
 final class Answers {
@@ -39,6 +41,7 @@ final class Answers {
     private final Clock clock;
     private final Watch watch;
     private final PageLinks page;
+    private final IncidentLookup incidents;
 
     Answers(
             Grammar grammar,
@@ -49,7 +52,9 @@ final class Answers {
             Policy policy,
             Clock clock,
             Watch watch,
-            PageLinks page) {
+            PageLinks page,
+            IncidentLookup incidents) {
+        this.incidents = incidents;
         this.watch = watch;
         this.page = page;
         this.grammar = grammar;
@@ -102,15 +107,16 @@ final class Answers {
         var word = question.word();
         var runs = of(here, word.isEmpty() ? ledger.open() : named(word));
         if (runs.isEmpty() && !word.isEmpty()) {
+            var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
             say(
                     incoming,
-                    "I know no plan or run `" + word + "` in this room. `history` lists the last ones.",
+                    incidents.named(incoming, word).map(IncidentSummary::brief).orElse(unknown),
                     List.of());
         } else if (question.kind() == ParsedCommand.Kind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             say(incoming, status(runs, here) + (word.isEmpty() ? remarks(here) : ""), times);
         } else {
-            brief(incoming, runs);
+            brief(incoming, runs, here);
         }
     }
 
@@ -124,7 +130,10 @@ final class Answers {
                         .limit(HistoryText.MOST)
                         .map(ledger::progress)
                         .toList();
-                say(incoming, HistoryText.of(queue.name(), newest, all.size()), List.of());
+                say(
+                        incoming,
+                        HistoryText.of(queue.name(), incidents.newest(incoming, queue.name()), newest, all.size()),
+                        List.of());
             }
         }
     }
@@ -192,17 +201,22 @@ final class Answers {
     /// Returns what `status` says besides the runs.
     private String remarks(List<RunQueue> here) throws InterruptedException {
         var left = repairLeftovers(here);
-        var told = here.stream()
-                .flatMap(queue -> watch.remarks(queue.name()).stream())
-                .map("\n"::concat)
-                .collect(Collectors.joining());
-        return told
+        return watchRemarks(here)
                 + (left.isEmpty()
                         ? ""
                         : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
                                 + String.join("\n", left))
                 + shortage(here)
-                + notifier.troubles().stream().map("\n"::concat).collect(Collectors.joining());
+                + Stream.concat(notifier.troubles().stream(), watch.pagingTroubles().stream())
+                        .map("\n"::concat)
+                        .collect(Collectors.joining());
+    }
+
+    private String watchRemarks(List<RunQueue> here) {
+        return here.stream()
+                .flatMap(queue -> watch.remarks(queue.name()).stream())
+                .map("\n"::concat)
+                .collect(Collectors.joining());
     }
 
     private static String shortage(List<RunQueue> here) {
@@ -226,9 +240,11 @@ final class Answers {
     }
 
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
-    private void brief(Incoming incoming, List<Progress> runs) {
+    private void brief(Incoming incoming, List<Progress> runs, List<RunQueue> here) {
+        var withoutPlans = status(List.of(), here) + watchRemarks(here);
         var texts = new StringJoiner("\n\n")
-                .setEmptyValue("Nothing is open in this room. Say `diagnose` to see how the cluster is.");
+                .setEmptyValue(withoutPlans + (withoutPlans.lines().count() > 1 ? "\n" : " ")
+                        + "Say `diagnose` to see how the cluster is.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
             var entries = ledger.journal().entries(run.run());

@@ -25,6 +25,7 @@ final class Dispatch {
     private final Votes votes;
     private final Orders orders;
     private final Quieting quieting;
+    private final Acknowledgements acknowledgements;
 
     Dispatch(
             Guide guide,
@@ -37,7 +38,8 @@ final class Dispatch {
             Rechecks rechecks,
             Votes votes,
             Orders orders,
-            Quieting quieting) {
+            Quieting quieting,
+            Acknowledgements acknowledgements) {
         this.guide = guide;
         this.notifier = notifier;
         this.filter = filter;
@@ -49,6 +51,7 @@ final class Dispatch {
         this.votes = votes;
         this.orders = orders;
         this.quieting = quieting;
+        this.acknowledgements = acknowledgements;
     }
 
     ReplayPolicy counts(Incoming incoming) {
@@ -115,6 +118,7 @@ final class Dispatch {
                     ParsedCommand.Inquiry _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
+                    ParsedCommand.Ack _,
                     ParsedCommand.Objection _ -> refused(notifier.refusalFor(incoming.place()));
             case ParsedCommand.Wanted wanted ->
                 refused(notifier.refusalFor(incoming.place())
@@ -148,6 +152,7 @@ final class Dispatch {
             case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
             case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
             case ParsedCommand.Quiet quiet -> quieting.answer(incoming, quiet);
+            case ParsedCommand.Ack ack -> acknowledgements.answer(incoming, ack);
             case ParsedCommand.Control control -> orders.order(incoming, control);
         }
     }

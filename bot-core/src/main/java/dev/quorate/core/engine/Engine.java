@@ -24,7 +24,9 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.watch.IncidentRecorder;
 import dev.quorate.core.watch.Notebook;
+import dev.quorate.core.watch.Paging;
 import dev.quorate.core.watch.Quiets;
 import dev.quorate.core.watch.Surroundings;
 import dev.quorate.core.watch.Watch;
@@ -79,6 +81,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     public Engine(Parts parts, WatchSettings watching) {
+        this(parts, watching, Paging.OFF);
+    }
+
+    public Engine(Parts parts, WatchSettings watching, Paging paging) {
         this.watching = watching;
         clock = parts.clock();
         grammar = new Grammar(parts.runbooks());
@@ -110,6 +116,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 ledger);
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);
+        var incidents = new IncidentRecorder(parts.store().incidents(), ledger::open, clock);
+        ledger.onProposed(incidents::addPlan);
 
         watch = new Watch(
                 rooms.queues().stream().map(RunQueue::cluster).toList(),
@@ -124,7 +132,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         notebook,
                         people,
                         clock),
-                quiets);
+                quiets,
+                incidents,
+                paging);
         var checkups =
                 new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);
         page = new PageLinks(rooms, people, approverCheck, notifier);
@@ -133,13 +143,24 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
-                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock, watch, page),
+                new Answers(
+                        grammar,
+                        rooms,
+                        ledger,
+                        notifier,
+                        parts.people(),
+                        parts.policy(),
+                        clock,
+                        watch,
+                        page,
+                        new IncidentLookup(parts.store().incidents(), rooms, ledger)),
                 new Inquiries(parts, rooms, notifier, checkups),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,
                 new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock),
-                new Quieting(parts, rooms, ledger, notifier, watch, quiets));
+                new Quieting(parts, rooms, ledger, notifier, watch, quiets),
+                new Acknowledgements(people, rooms, notifier, watch));
         recovery = new Recovery(rooms, ledger, votes, parts.policy(), expiry, clock);
     }
 
@@ -166,6 +187,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// continues the runs that need no person. Then answers the messages left unanswered at shutdown, in order of
     /// arrival and before anything new. Chats must start listening only afterwards.
     public void recover(Continuity continuity) {
+        watch.resumeIncidents();
         var left = new ArrayList<Incoming>();
         recovery.recover(continuity, () -> {
             left.addAll(deliveries.left(incoming -> dispatch.counts(incoming, continuity), dispatch::missesStop));

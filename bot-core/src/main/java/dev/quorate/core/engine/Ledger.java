@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,8 @@ final class Ledger {
 
     private final Map<RunState, Long> closed = new ConcurrentHashMap<>();
 
+    private volatile Consumer<Progress> onProposed = _ -> {};
+
     Ledger(
             Journal journal,
             Notifier notifier,
@@ -66,6 +69,11 @@ final class Ledger {
         this.checkpoints = checkpoints;
         this.clock = clock;
         this.lineages = new Lineages(journal);
+    }
+
+    /// `listener` gets each new run once it is recorded. It runs under the lock, and must return at once.
+    void onProposed(Consumer<Progress> listener) {
+        onProposed = listener;
     }
 
     /// Reads what was open when the bot went down.
@@ -81,15 +89,18 @@ final class Ledger {
         var run =
                 new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
         var entry = new Entry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
-        return record(entry, Progress.of(List.of(entry)));
+        var proposed = record(entry, Progress.of(List.of(entry)));
+        onProposed.accept(proposed);
+        return proposed;
     }
 
     /// Records what needs neither a vote nor a run, and shows no card for it.
     synchronized void note(Request request, Place place, String summary) {
         var run = new RunId(
                 STAMP.format(request.posted()) + "-" + request.plan().digest().brief());
-        journal.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
+        var proposal = journal.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
         journal.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
+        onProposed.accept(Progress.of(List.of(proposal)));
     }
 
     synchronized Progress append(RunId run, RunEvent event) {

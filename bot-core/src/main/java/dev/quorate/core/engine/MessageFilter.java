@@ -43,6 +43,7 @@ final class MessageFilter {
             case ParsedCommand.Wanted wanted -> wanted.preview();
             case ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
+                    ParsedCommand.Ack _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,
                     ParsedCommand.Withdraw _,

@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.incident.Incident;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Progress;
@@ -66,6 +67,14 @@ final class Rooms {
         return in(incoming).stream()
                 .filter(queue -> named.isEmpty() || named.get().means(queue.name()))
                 .toList();
+    }
+
+    /// An incident of the bot's own network belongs to the one room that was told of it.
+    boolean shows(Incoming incoming, Incident incident) {
+        var opened = incident.opened();
+        return opened.cluster().isEmpty()
+                ? opened.rooms().contains(incoming.place().room())
+                : clusters(incoming).contains(new ClusterName(opened.cluster()));
     }
 
     Found find(Incoming incoming, Optional<ClusterName> named) {

@@ -12,11 +12,15 @@ public record PageAddress(String base) {
     /// The path of a cluster's page, without the cluster.
     public static final String CLUSTERS = "/clusters/";
 
-    /// A message about the bot's own network leads to all clusters.
     public Sheet.Link of(Notice.Incident incident) {
-        return incident.cluster().isEmpty()
+        return ofCluster(incident.cluster());
+    }
+
+    /// An empty name stands for the bot's own network, and leads to all clusters.
+    public Sheet.Link ofCluster(String cluster) {
+        return cluster.isEmpty()
                 ? new Sheet.Link("Open the page", base + "/")
-                : new Sheet.Link("Open the cluster's page", base + CLUSTERS + incident.cluster());
+                : new Sheet.Link("Open the cluster's page", base + CLUSTERS + cluster);
     }
 
     public Sheet.Link of(RunId run) {

@@ -7,15 +7,28 @@ import dev.quorate.core.run.Progress;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The answer to `history`: the last plans of a cluster, the newest first.
+/// The answer to `history`: the last incidents and plans of a cluster, the newest first.
 public final class HistoryText {
     /// Each run is folded from all its events, so only a few are read.
     public static final int MOST = 10;
 
+    public static final int MOST_INCIDENTS = 5;
+
     private HistoryText() {}
 
     /// - `all`: how many runs of the cluster the record has
-    public static String of(ClusterName cluster, List<Progress> newest, int all) {
+    public static String of(ClusterName cluster, List<IncidentSummary> incidents, List<Progress> newest, int all) {
+        if (incidents.isEmpty()) {
+            return plans(cluster, newest, all);
+        }
+        var lines = new ArrayList<>(List.of("The last incidents on " + cluster + ", the newest first:"));
+        incidents.forEach(incident -> lines.addAll(incident.historyLines()));
+        lines.add("For more about the newest, say `brief "
+                + incidents.getFirst().incident().id().brief() + "`.");
+        return String.join("\n", lines) + "\n\n" + plans(cluster, newest, all);
+    }
+
+    private static String plans(ClusterName cluster, List<Progress> newest, int all) {
         if (newest.isEmpty()) {
             return "Nobody has asked me for a plan on " + cluster + " yet.";
         }
@@ -31,7 +44,7 @@ public final class HistoryText {
         return String.join("\n", lines);
     }
 
-    private static String votes(Progress run) {
+    static String votes(Progress run) {
         var approvers = run.votes().stream()
                 .filter(Vote.Yes.class::isInstance)
                 .map(Vote::speaker)

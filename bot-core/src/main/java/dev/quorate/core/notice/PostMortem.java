@@ -77,10 +77,15 @@ public record PostMortem(Progress run) {
     }
 
     public String took() {
-        var seconds =
-                Math.max(0, Duration.between(run.permitted(), run.updated()).toSeconds());
-        if (run.permitted().equals(Instant.EPOCH)) {
-            return "it never ran";
+        return run.permitted().equals(Instant.EPOCH)
+                ? "it never ran"
+                : length(Duration.between(run.permitted(), run.updated()));
+    }
+
+    static String length(Duration time) {
+        var seconds = Math.max(0, time.toSeconds());
+        if (time.toHours() > 1) {
+            return time.toHours() + " h " + time.toMinutesPart() + " min";
         }
         return (seconds < 60 ? "" : seconds / 60 + " min ") + seconds % 60 + " s";
     }

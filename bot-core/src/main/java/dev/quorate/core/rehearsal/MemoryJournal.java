@@ -22,10 +22,11 @@ public final class MemoryJournal implements Journal {
     private final MemoryOutbox outbox = new MemoryOutbox();
     private final MemoryInbox inbox = new MemoryInbox();
     private final MemorySightings sightings = new MemorySightings();
+    private final MemoryIncidents incidents = new MemoryIncidents();
 
     /// Returns a store with an outbox and an inbox of its own.
     public Store store() {
-        return new Store(this, outbox, inbox, Disk.ENDLESS, Spool.NONE, sightings);
+        return new Store(this, outbox, inbox, Disk.ENDLESS, Spool.NONE, sightings, incidents);
     }
 
     @Override

@@ -9,12 +9,20 @@ import java.util.Map;
 /// - `summary`: may be empty
 public record Alert(String fingerprint, boolean firing, Instant startsAt, Map<String, String> labels, String summary) {
 
+    /// The label `origin` of the alerts that the bot sends, and of the rules that it ships.
+    static final String OWN_ORIGIN = "quorate";
+
     public Alert {
         labels = Map.copyOf(labels);
     }
 
     public String name() {
         return labels.getOrDefault("alertname", "");
+    }
+
+    /// Whether it only repeats what the bot has said.
+    public boolean isEcho() {
+        return OWN_ORIGIN.equals(labels.get("origin"));
     }
 
     boolean isAboutEtcd() {

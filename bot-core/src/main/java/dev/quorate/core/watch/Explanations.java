@@ -62,8 +62,9 @@ final class Explanations {
         if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
             var found = new Advisor(Planner.NONE, sight.seen()).on(own);
             return Optional.of(Explanation.of(
-                    question.trouble(),
-                    Diagnose.of(sight.seen(), sight.findings(), found).about(own)));
+                            question.trouble(),
+                            Diagnose.of(sight.seen(), sight.findings(), found).about(own))
+                    .advising(found.rows()));
         }
         var plan = sight.seen()
                 .exam()
@@ -73,7 +74,8 @@ final class Explanations {
         if (!question.news().isEmpty()) {
             calledDuring = plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
-            return Optional.of(Explanation.of(question.trouble(), beingRepaired(sight)));
+            var report = beingRepaired(sight);
+            return Optional.of(Explanation.of(question.trouble(), report).advising(report.rows()));
         }
         var wait = every.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the closer look finds out.
@@ -95,7 +97,8 @@ final class Explanations {
                 ? Optional.of(new Explanation(
                         IncidentText.withoutCause(sight),
                         question.trouble().marks().keySet(),
-                        false))
+                        false,
+                        List.of()))
                 : Optional.empty();
     }
 
@@ -116,15 +119,16 @@ final class Explanations {
                     .map(closer -> {
                         var marks = new HashSet<>(closer.marks().keySet());
                         marks.addAll(question.news());
-                        return new Explanation(Diagnose.of(seen, shown.findings(), shown), marks, true);
+                        return new Explanation(Diagnose.of(seen, shown.findings(), shown), marks, true, shown.rows());
                     });
         }
         var shown = about(question.topic(), all);
         var found = advisor.on(shown.isEmpty() ? about(question.topic(), sight.findings()) : shown);
         return Optional.of(Explanation.of(
-                question.trouble(),
-                Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
-                        .about(found.findings())));
+                        question.trouble(),
+                        Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
+                                .about(found.findings()))
+                .advising(found.rows()));
     }
 
     /// Clients may have written the revision up again since the glance. And a diagnosis puts all that it finds on the

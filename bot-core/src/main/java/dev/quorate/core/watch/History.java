@@ -26,11 +26,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// The short past of one cluster. It is kept in memory only, and its size is fixed.
+/// The short past of one cluster. Its size is fixed.
 final class History {
 
     private static final Duration BETWEEN_POINTS = Duration.ofSeconds(30);
     private static final int POINTS = 120;
+    private static final Duration POINTS_KEPT = BETWEEN_POINTS.multipliedBy(POINTS);
     private static final int SIZES = 48;
     private static final Duration SIZES_KEPT = Duration.ofDays(3);
     private static final int EVENTS = 30;
@@ -42,7 +43,11 @@ final class History {
     private final UnaryOperator<Url> dialed;
 
     private final Map<Url, Track> tracks = new HashMap<>();
+    /// What the last bot had of the endpoints that this one has not looked at yet.
+    private final Map<String, HistoryRows.Member> restored = new HashMap<>();
+
     private final List<Past.Event> events = new ArrayList<>();
+    private long eventsNoted;
     private Optional<String> leader = Optional.empty();
     private List<Alarm.Kind> alarms = List.of();
     private boolean lostQuorum;
@@ -75,6 +80,55 @@ final class History {
         return new Past(members, events, deletion);
     }
 
+    synchronized long eventsNoted() {
+        return eventsNoted;
+    }
+
+    synchronized HistoryRows toStore() {
+        var members = new HashMap<>(restored);
+        tracks.forEach((endpoint, track) -> members.put(
+                endpoint.toString(),
+                new HistoryRows.Member(
+                        new Past.Course(track.recent, track.sizes), Duration.ofSeconds(track.secondsBetweenSizes))));
+        return new HistoryRows(members, List.copyOf(events), leader, alarms, lostQuorum, deletion);
+    }
+
+    /// Call it before the first look. Readings that are too old by now, or dated in the future, are left out.
+    synchronized void restore(HistoryRows stored, Instant now) {
+        stored.members().forEach((endpoint, member) -> {
+            var course = new Past.Course(
+                    within(POINTS_KEPT, now, member.course().recent()),
+                    within(SIZES_KEPT, now, member.course().sizes()));
+            restored.put(endpoint, new HistoryRows.Member(course, member.betweenSizes()));
+        });
+        events.addAll(stored.events());
+        deletion = stored.deletion();
+        // What has changed during a long absence would be dated now.
+        if (restored.values().stream()
+                .anyMatch(member -> !member.course().recent().isEmpty())) {
+            leader = stored.leader();
+            alarms = stored.alarms();
+            lostQuorum = stored.lostQuorum();
+        }
+    }
+
+    private static List<Past.Point> within(Duration age, Instant now, List<Past.Point> points) {
+        return points.stream()
+                .filter(point ->
+                        point.at().isAfter(now.minus(age)) && !point.at().isAfter(now))
+                .toList();
+    }
+
+    private Track newTrack(Url endpoint, Address host) {
+        var track = new Track(host);
+        Optional.ofNullable(restored.get(endpoint.toString())).ifPresent(member -> {
+            track.recent.addAll(member.course().recent());
+            track.sizes.addAll(member.course().sizes());
+            track.secondsBetweenSizes = member.betweenSizes().toSeconds();
+        });
+        return track;
+    }
+
     /// `sampled`: the look's metrics are new.
     synchronized void note(ClusterState seen, boolean sampled) {
         var asked = seen.endpoints().stream()
@@ -83,13 +137,14 @@ final class History {
         tracks.keySet().retainAll(asked);
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
-            var track = tracks.computeIfAbsent(dialed.apply(view.endpoint()), _ -> new Track(host));
+            var track = tracks.computeIfAbsent(dialed.apply(view.endpoint()), endpoint -> newTrack(endpoint, host));
             track.host = host;
             if (sampled) {
                 seen.exam().of(view.endpoint()).ifPresent(vitals -> measured(track, vitals, seen.at()));
             }
             note(track, point(view, track, seen.at()), view);
         }
+        restored.clear();
     }
 
     private static Past.Point point(EndpointView view, Track track, Instant at) {
@@ -243,6 +298,7 @@ final class History {
 
     private void add(Instant at, String text) {
         keep(events, new Past.Event(at, text), EVENTS);
+        eventsNoted++;
     }
 
     private static <T> void keep(List<T> list, T newest, int most) {

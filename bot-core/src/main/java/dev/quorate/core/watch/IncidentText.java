@@ -8,32 +8,70 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.question.StateLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The words of the watch's messages.
 final class IncidentText {
 
     private IncidentText() {}
 
-    /// The report ends with the thing to do, so the time goes below its first line.
-    static Report open(Incident incident, Report report) {
+    /// The report ends with the thing to do, so the time and the owner go below its first line.
+    static Report open(IncidentMessage message, Report report, Optional<Incident> incident) {
         var rows = new ArrayList<>(report.rows());
+        var time = message.times() == 1
+                ? "I noticed it at " + Utc.clock(message.began()) + "."
+                : "It comes and goes: " + message.times() + " times since " + Utc.clock(message.began())
+                        + ", now since " + Utc.clock(message.returned()) + ".";
         rows.add(
                 1,
                 Report.Row.text(
-                        incident.times() == 1
-                                ? "I noticed it at " + Utc.clock(incident.began()) + "."
-                                : "It comes and goes: " + incident.times() + " times since "
-                                        + Utc.clock(incident.began()) + ", now since " + Utc.clock(incident.returned())
-                                        + "."));
+                        (time + " " + incident.map(IncidentText::ownership).orElse("")).strip()));
+        var ack = incident.filter(open -> !open.isTaken())
+                .map(open -> "ack " + open.id().brief());
         return Report.of(rows)
                 .about(report.findings())
-                .offering(report.buttons())
+                .offering(Stream.concat(report.buttons().stream(), ack.stream()).toList())
                 .judging(false);
+    }
+
+    /// Who is on it, or how to say so. Empty if nobody is, and nobody was called.
+    static String ownership(Incident incident) {
+        var owner = incident.owner();
+        if (incident.isTaken()) {
+            return owner.map(ack -> ack.event().person() + " has been on it since " + Utc.clock(ack.at()) + ".")
+                    .orElseThrow();
+        }
+        if (incident.calls().isEmpty()) {
+            return "";
+        }
+        var before = owner.map(
+                        ack -> ack.event().person() + " took it at " + Utc.clock(ack.at()) + ", before it got worse. ")
+                .orElse("");
+        var again = incident.reminders().isEmpty()
+                ? ""
+                : "I call again, because nobody has answered my call of "
+                        + Utc.clock(incident.calls().getLast().at()) + ". ";
+        return before + again + "Say `ack` if you are on it.";
+    }
+
+    /// What the record and the pager get.
+    static IncidentEvent.Diagnosed diagnosis(Explanation found) {
+        var report = found.report();
+        var nextStep = found.nextStep().isEmpty()
+                ? report.buttons().stream().findFirst().map(command -> "Say `" + command + "`.")
+                : Optional.of(Report.of(found.nextStep()).text());
+        return new IncidentEvent.Diagnosed(
+                report.rows().getFirst().text(),
+                cause(report).orElse(""),
+                nextStep.orElse("Say `diagnose`."),
+                report.text());
     }
 
     /// For a call that cannot wait for the hosts. It advises nothing, since the endpoints do not show which cure is
@@ -64,26 +102,28 @@ final class IncidentText {
                 .offering(List.of("diagnose"));
     }
 
-    static Report over(Incident incident, String state) {
-        var ended = incident.ended().orElseThrow();
-        var span = Utc.clock(incident.began()) + " to " + Utc.clock(ended);
-        return Report.of(List.of(
-                        Report.Row.headline("Over. " + state),
-                        Report.Row.text(
-                                "From " + span + (incident.times() > 1 ? ", " + incident.times() + " times" : "") + ": "
-                                        + past(incident))))
-                .judging(true);
+    static Report over(IncidentMessage message, String state, Optional<Incident> incident) {
+        var span =
+                Utc.clock(message.began()) + " to " + Utc.clock(message.ended().orElseThrow());
+        var rows = new ArrayList<>(List.of(
+                Report.Row.headline("Over. " + state),
+                Report.Row.text("From " + span + (message.times() > 1 ? ", " + message.times() + " times" : "") + ": "
+                        + past(message))));
+        incident.ifPresent(ended -> rows.add(Report.Row.text(
+                ended.owner().map(ack -> ack.event().person() + " was on it. ").orElse("")
+                        + "For a summary, say `brief " + ended.id().brief() + "`.")));
+        return Report.of(rows).judging(true);
     }
 
-    static Report replaced(Incident incident) {
+    static Report replaced(IncidentMessage message) {
         return Report.of(List.of(
                 Report.Row.headline("My newer message below takes the place of this one."),
-                Report.Row.text("From " + Utc.clock(incident.began()) + ": " + past(incident))));
+                Report.Row.text("From " + Utc.clock(message.began()) + ": " + past(message))));
     }
 
-    private static String past(Incident incident) {
-        return incident.what()
-                + (incident.marks().contains(Incident.LOST_QUORUM) ? " The quorum was lost in that time." : "");
+    private static String past(IncidentMessage message) {
+        return message.what()
+                + (message.marks().contains(IncidentMessage.LOST_QUORUM) ? " The quorum was lost in that time." : "");
     }
 
     static Optional<String> cause(Report report) {
@@ -105,7 +145,7 @@ final class IncidentText {
     }
 
     /// Equal for two reports that differ only in their evidence and figures, which is worth no edit.
-    static String gist(Incident incident, Report report) {
+    static String gist(IncidentMessage message, Report report, Optional<Incident> incident) {
         var causes = report.findings().stream()
                 .filter(finding -> finding.matters() || Troubles.counts(finding))
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
@@ -116,6 +156,7 @@ final class IncidentText {
                         row.style() == Report.Style.HEADLINE || row.text().startsWith(AlertText.SOURCE))
                 .map(Report.Row::text)
                 .toList();
-        return Fingerprint.sha256(incident.times() + " " + causes + own + report.buttons());
+        return Fingerprint.sha256(message.times() + " " + causes + own + report.buttons()
+                + incident.map(open -> open.id() + ownership(open)).orElse(""));
     }
 }

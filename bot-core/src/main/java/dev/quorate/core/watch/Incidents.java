@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /// Turns the troubles of one cluster, or of the bot's network, into messages: one when a trouble has lasted, edits
 /// while it changes, and a last edit when it is over. Only a new message calls people, and `isNews` is the rule for
-/// that. Used by one thread.
+/// that. A call that nobody takes is repeated. Used by one thread.
 final class Incidents {
 
     /// Trouble that returns within this time belongs to its old message.
@@ -87,6 +87,7 @@ final class Incidents {
                 well(topic, course, look);
             } else {
                 unwell(topic, trouble, course, look);
+                remind(topic, trouble, course, look);
                 course.suspicion.ripeIn(trouble).ifPresent(ripe::add);
             }
         }
@@ -96,12 +97,11 @@ final class Incidents {
     /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one that
     /// ended
     /// lately must first stay, or a member that flaps would call each time.
-    private static boolean isNews(String mark, Optional<Incident> told, Suspicion suspicion) {
+    private static boolean isNews(String mark, Optional<IncidentMessage> told, Suspicion suspicion) {
         if (told.filter(old -> old.knows(mark)).isPresent()) {
             return false;
         }
-        return Marks.isOutage(mark)
-                || Marks.isLostData(mark)
+        return Marks.isGrave(mark)
                 || told.filter(old -> old.knew(mark)).isEmpty()
                 || suspicion.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
     }
@@ -128,15 +128,29 @@ final class Incidents {
             explain(question, course, look, found -> update(Optional.of(back), question, found, look));
         } else if ((!news.isEmpty()
                         || trouble.needsHosts()
-                        || told.filter(Incident::isOpen).isPresent())
+                        || told.filter(IncidentMessage::isOpen).isPresent())
                 && hasChanged(trouble, course, look)) {
             // Muted trouble is explained too, for the page.
-            explain(question, course, look, found -> update(told.filter(Incident::isOpen), question, found, look));
+            explain(
+                    question,
+                    course,
+                    look,
+                    found -> update(told.filter(IncidentMessage::isOpen), question, found, look));
         }
     }
 
+    /// Only a fault that has lasted counts: neither what a plan excuses, nor a moment without a leader.
+    private void remind(Topic topic, Trouble trouble, Course course, Look look) {
+        var lasting = course.suspicion.lasting(trouble);
+        var grave = trouble.marks().keySet().stream().filter(Marks::isGrave).toList();
+        if (!look.muted().test(topic) && !lasting.isEmpty() && lasting.containsAll(grave)) {
+            messages.remindIfDue(topic, trouble.urgency());
+        }
+        messages.showOwner(topic);
+    }
+
     /// Edits the message, unless the hosts show a loss of data that is news.
-    private void update(Optional<Incident> open, Question question, Explanation found, Look look) {
+    private void update(Optional<IncidentMessage> open, Question question, Explanation found, Look look) {
         var showsLoss =
                 found.marks().contains(Marks.DATA_AHEAD) && !look.muted().test(question.topic());
         if (showsLoss && open.stream().flatMap(told -> told.marks().stream()).noneMatch(Marks::isLostData)) {
@@ -145,7 +159,7 @@ final class Incidents {
         }
         open.map(told -> showsLoss ? told.withMark(Marks.DATA_AHEAD) : told).ifPresent(told -> {
             messages.keep(told);
-            messages.change(told, question.trouble(), found.report());
+            messages.change(told, question.trouble(), found);
         });
     }
 
@@ -180,6 +194,9 @@ final class Incidents {
         course.firstWell = Optional.of(first);
         var calm = (topic.equals(Topic.LOAD) || topic.equals(Topic.LATE)) ? Troubles.LASTING : every;
         var told = messages.of(topic);
+        if (told.filter(IncidentMessage::isOpen).isEmpty()) {
+            messages.endWithoutMessage(topic, first.at(), () -> explainer.state(topic));
+        }
         if (told.isEmpty()) {
             if (course.suspicion.isEmpty()) {
                 courses.remove(topic);

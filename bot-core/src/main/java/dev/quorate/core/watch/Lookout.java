@@ -4,7 +4,7 @@ import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
-import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Watches one cluster. One thread calls `round`; any may ask for the view or bring alerts.
@@ -26,6 +25,7 @@ final class Lookout implements Incidents.Explainer {
 
     private final ClusterReader cluster;
     private final Watch.Common common;
+    private final OwnNetwork network;
     private final History history;
     private final Glances glances;
     private final CloserLooks closerLooks;
@@ -44,8 +44,9 @@ final class Lookout implements Incidents.Explainer {
     private Set<Topic> found = Set.of();
     private Optional<Duration> lastOutage = Optional.empty();
 
-    Lookout(ClusterReader cluster, Watch.Common common, Duration firstSample) {
+    Lookout(ClusterReader cluster, Watch.Common common, OwnNetwork network, Duration firstSample) {
         this.cluster = cluster;
+        this.network = network;
         this.common = common;
         var around = common.around();
         var inventory = cluster.inventory();
@@ -59,7 +60,7 @@ final class Lookout implements Incidents.Explainer {
                 name().value(),
                 inventory.rooms(),
                 common.settings().onCall().getOrDefault(name(), Set.of()),
-                around);
+                common);
         incidents = new Incidents(messages, this, common.settings().every());
     }
 
@@ -91,8 +92,21 @@ final class Lookout implements Incidents.Explainer {
                 .isPresent();
     }
 
+    boolean hasLooked() {
+        return sight.isPresent();
+    }
+
+    boolean seesCluster() {
+        return sight.filter(Sight::showsCluster).isPresent();
+    }
+
+    boolean isQuiet() {
+        return quietUntil.isPresent();
+    }
+
     /// Returns how soon after the beginning of this round the next one is due.
     Duration round() throws InterruptedException {
+        common.histories().restoreOnce(name(), history);
         var clock = common.around().clock();
         var elapsed = clock.elapsed();
         var fresh = hasNewAlert.getAndSet(false);
@@ -112,12 +126,17 @@ final class Lookout implements Incidents.Explainer {
         }
         excuseSnapshotAfterOutage(troubles, elapsed);
         addAlerts(troubles, firing, judge);
+        if (!common.settings().speaksOf(name())) {
+            troubles.replaceAll((_, trouble) -> trouble.withoutCall());
+        }
         Predicate<Topic> muted = topic ->
                 quietUntil.isPresent() || !(common.settings().speaksOf(name()) || isAlerted(topic, firing, judge));
         Predicate<Topic> judged = topic -> judge.judges(topic)
                 && !(topic.equals(Topic.LOAD) && found.contains(topic) && glances.isSampleOverdue());
         var due = incidents.see(
                 new Incidents.Look(troubles, judged, muted, elapsed, now.seen().at()));
+        common.recorder().addOpenPlans(name());
+        common.recorder().store();
         var isUnwell = Optional.ofNullable(troubles.get(Topic.MEMBERS))
                 .filter(trouble -> !trouble.marks().isEmpty())
                 .isPresent();
@@ -129,7 +148,7 @@ final class Lookout implements Incidents.Explainer {
         var members = troubles.get(Topic.MEMBERS);
         if (members != null
                 && members.marks().keySet().stream().anyMatch(Marks::isOutage)
-                && messages.of(Topic.MEMBERS).filter(Incident::isOpen).isPresent()) {
+                && messages.of(Topic.MEMBERS).filter(IncidentMessage::isOpen).isPresent()) {
             lastOutage = Optional.of(elapsed);
         }
         if (lastOutage
@@ -170,7 +189,7 @@ final class Lookout implements Incidents.Explainer {
                 && !isKnown
                 && quietUntil.isEmpty()
                 && common.settings().speaksOf(name());
-        return common.network().note(name(), counts);
+        return network.note(name(), counts);
     }
 
     private void addAlerts(Map<Topic, Trouble> troubles, List<Firing> firing, Troubles judge) {
@@ -185,10 +204,10 @@ final class Lookout implements Incidents.Explainer {
                 .toList();
         checked.stream().collect(Collectors.groupingBy(Firing::topic)).forEach((topic, same) -> {
             var names = AlertText.names(same) + same.size();
-            var isNew = messages.of(topic).filter(Incident::isOpen).isEmpty();
+            var isNew = messages.of(topic).filter(IncidentMessage::isOpen).isEmpty();
             troubles.merge(
                     topic,
-                    new Trouble(Map.of(Marks.ONLY_ALERTS, Duration.ZERO), names, false),
+                    new Trouble(Map.of(Marks.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
                     (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
         });
     }
@@ -217,24 +236,9 @@ final class Lookout implements Incidents.Explainer {
                         .of(question, now)
                         .map(causes -> causes.reworded(report -> AlertText.beside(report, alertsOn(topic))))
                 : Optional.of(Explanation.of(question.trouble(), AlertText.alone(topic, alertsOn(topic), now)));
-        return explanation.map(words -> words.reworded(this::onThisCluster));
-    }
-
-    /// In a room with several clusters, a command must say which one it means.
-    private Report onThisCluster(Report report) {
-        if (!common.sharesRoom(name())) {
-            return report;
-        }
-        UnaryOperator<String> named = command -> command + " on " + name();
-        var rows = report.rows().stream()
-                .map(row ->
-                        row.style() == Report.Style.COMMAND && report.buttons().contains(row.text())
-                                ? Report.Row.command(named.apply(row.text()))
-                                : row)
-                .toList();
-        return Report.of(rows)
-                .about(report.findings())
-                .offering(report.buttons().stream().map(named).toList());
+        // In a room with several clusters, a command must say which one it means.
+        return explanation.map(
+                words -> common.sharesRoom(name()) ? words.withCommands(command -> command + " on " + name()) : words);
     }
 
     @Override

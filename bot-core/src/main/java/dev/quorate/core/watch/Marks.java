@@ -28,6 +28,10 @@ final class Marks {
         return mark.startsWith(LOST_DATA);
     }
 
+    static boolean isGrave(String mark) {
+        return isOutage(mark) || isLostData(mark);
+    }
+
     /// An outage that looks different from one look to the next is still one.
     static String kind(String mark) {
         return isOutage(mark) ? QUORUM : isLostData(mark) ? LOST_DATA : mark;

@@ -1,8 +1,11 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People;
@@ -18,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,28 +37,41 @@ final class Messages {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    private record Shown(Trouble trouble, Explanation found) {}
+
     private final String page;
     private final String cluster;
     private final List<String> rooms;
     private final Set<String> groups;
     private final Surroundings around;
-    private volatile Optional<Map<Topic, Incident>> kept = Optional.empty();
+    private final boolean hasStore;
+    private final IncidentTracker incidents;
+    /// The words of each open message, for an edit or a reminder that needs no new look.
+    private final Map<Topic, Shown> shown = new HashMap<>();
+
+    private volatile Optional<Map<Topic, IncidentMessage>> kept = Optional.empty();
     private boolean isUnstored;
 
     /// `cluster` is empty for what concerns the bot. `groups` are called.
-    Messages(String page, String cluster, List<String> rooms, Set<String> groups, Surroundings around) {
+    Messages(String page, String cluster, List<String> rooms, Set<String> groups, Watch.Common common) {
         this.page = page;
         this.cluster = cluster;
         this.rooms = List.copyOf(rooms);
         this.groups = Set.copyOf(groups);
-        this.around = around;
+        around = common.around();
+        hasStore = common.settings().hasStore();
+        var names = onCall().map(Person::name).sorted().toList();
+        incidents = new IncidentTracker(common.recorder(), page, cluster, this.rooms, names);
     }
 
+    /// The topics that have a message, or an open incident.
     Set<Topic> topics() {
-        return told().keySet();
+        var topics = new HashSet<>(told().keySet());
+        topics.addAll(incidents.openTopics());
+        return topics;
     }
 
-    Optional<Incident> of(Topic topic) {
+    Optional<IncidentMessage> of(Topic topic) {
         return Optional.ofNullable(told().get(topic));
     }
 
@@ -62,44 +79,102 @@ final class Messages {
     List<String> open() {
         return kept.stream()
                 .flatMap(all -> all.values().stream())
-                .filter(Incident::isOpen)
-                .sorted(Comparator.comparing(Incident::began))
-                .map(incident -> cluster + ", since " + Utc.day(incident.began()) + ": " + incident.what())
+                .filter(IncidentMessage::isOpen)
+                .sorted(Comparator.comparing(IncidentMessage::began))
+                .map(message -> cluster + ", since " + Utc.day(message.began()) + ": " + message.what()
+                        + incidents
+                                .open(message.topic())
+                                .map(IncidentText::ownership)
+                                .filter(text -> !text.isEmpty())
+                                .map(" "::concat)
+                                .orElse(""))
                 .toList();
     }
 
     /// An older message on this topic then points to the new one.
     void begin(Topic topic, Trouble trouble, Instant since, Explanation explanation) {
         var report = explanation.report();
-        var older = of(topic).filter(Incident::isOpen);
+        var older = of(topic).filter(IncidentMessage::isOpen);
         var marks = new HashSet<>(explanation.marks());
         older.ifPresent(old -> {
             marks.addAll(old.marks());
-            marks.remove(Incident.LOST_QUORUM);
+            marks.remove(IncidentMessage.LOST_QUORUM);
             tell(old, Notice.Incident.Stage.REPLACED, IncidentText.replaced(old), false);
         });
-        var id = page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
-        var incident = Incident.of(topic, id, since, marks, IncidentText.what(report));
-        keep(incident);
-        change(incident, trouble, report);
+        var message = IncidentMessage.of(topic, newId(topic), since, marks, IncidentText.what(report));
+        keep(message);
+        change(message, trouble, explanation);
     }
 
-    void change(Incident incident, Trouble trouble, Report report) {
-        var shown = IncidentText.gist(incident, report);
-        if (!shown.equals(incident.shown())) {
-            var stage = incident.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
-            tell(incident, stage, IncidentText.open(incident, report), trouble.calls());
-            var told = incident.showing(shown, IncidentText.cause(report).orElse(incident.what()));
-            keep(
-                    report.findings().stream().anyMatch(Findings::isLostQuorum)
-                            ? told.withMark(Incident.LOST_QUORUM)
-                            : told);
+    private String newId(Topic topic) {
+        return page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
+    }
+
+    void change(IncidentMessage message, Trouble trouble, Explanation found) {
+        shown.put(message.topic(), new Shown(trouble, found));
+        show(message, trouble.calls(), found.report(), incidents.note(message, trouble, found));
+    }
+
+    /// Calls again with a new message, if nobody has said `ack` in time for a fault that is now this urgent.
+    void remindIfDue(Topic topic, Urgency urgency) {
+        var last = shown.get(topic);
+        var isDue = incidents
+                .open(topic)
+                .filter(incident ->
+                        incident.isReminderDue(urgency, around.clock().now()))
+                .isPresent();
+        if (hasStore && last != null && isDue) {
+            of(topic).filter(IncidentMessage::isOpen).ifPresent(old -> {
+                var message = old.repeatedAs(newId(topic));
+                incidents.noteReminder(message);
+                tell(old, Notice.Incident.Stage.REPLACED, IncidentText.replaced(old), false);
+                keep(message);
+                show(message, true, last.found().report(), incidents.open(topic));
+            });
         }
     }
 
-    void end(Incident incident, String state) {
-        tell(incident, Notice.Incident.Stage.OVER, IncidentText.over(incident, state), false);
-        keep(incident);
+    /// Edits the message if somebody has said `ack` since it was written.
+    void showOwner(Topic topic) {
+        var last = shown.get(topic);
+        if (last != null) {
+            of(topic)
+                    .filter(IncidentMessage::isOpen)
+                    .ifPresent(message ->
+                            show(message, last.trouble().calls(), last.found().report(), incidents.open(topic)));
+        }
+    }
+
+    private void show(IncidentMessage message, boolean calls, Report report, Optional<Incident> recorded) {
+        var incident = recorded.filter(_ -> hasStore);
+        var gist = IncidentText.gist(message, report, incident);
+        if (!gist.equals(message.shown())) {
+            var stage = message.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
+            tell(message, stage, IncidentText.open(message, report, incident), calls);
+            var told = message.showing(gist, IncidentText.cause(report).orElse(message.what()));
+            keep(
+                    report.findings().stream().anyMatch(Findings::isLostQuorum)
+                            ? told.withMark(IncidentMessage.LOST_QUORUM)
+                            : told);
+        }
+        incidents.recorder().store();
+    }
+
+    void end(IncidentMessage message, String state) {
+        var incident = incidents.end(message.topic(), message.ended().orElseThrow(), state);
+        shown.remove(message.topic());
+        tell(
+                message,
+                Notice.Incident.Stage.OVER,
+                IncidentText.over(message, state, incident.filter(_ -> hasStore)),
+                false);
+        keep(message);
+        incidents.recorder().store();
+    }
+
+    /// Ends an incident that has lost its message: the store failed between the two, or another watch has opened it.
+    void endWithoutMessage(Topic topic, Instant since, Supplier<String> state) {
+        incidents.open(topic).ifPresent(_ -> incidents.end(topic, since, state.get()));
     }
 
     void forget(Topic topic) {
@@ -108,7 +183,7 @@ final class Messages {
         store(rest);
     }
 
-    private void tell(Incident incident, Notice.Incident.Stage stage, Report report, boolean calls) {
+    private void tell(IncidentMessage message, Notice.Incident.Stage stage, Report report, boolean calls) {
         LOG.info("told: {}", report.rows().getFirst().text());
         for (var room : rooms) {
             var place = new Place(room, "");
@@ -116,16 +191,14 @@ final class Messages {
                     .accept(
                             place,
                             new Notice.Incident(
-                                    incident.id(), cluster, stage, report, calls ? onCall(place) : List.of()));
+                                    message.id(), cluster, stage, report, calls ? onCall(place) : List.of()));
         }
     }
 
     /// A terminal has no mentions, and shows the names.
     private List<String> onCall(Place place) {
         var people = around.people();
-        return people.all().stream()
-                .filter(person -> person.groups().stream().anyMatch(groups::contains))
-                .flatMap(person -> place.chat().equals("console")
+        return onCall().flatMap(person -> place.chat().equals("console")
                         ? Stream.of(person.name())
                         : people.accounts(person.name()).stream()
                                 .filter(account -> account.chat().equals(place.chat()))
@@ -134,18 +207,24 @@ final class Messages {
                 .toList();
     }
 
-    void keep(Incident incident) {
+    private Stream<Person> onCall() {
+        return around.people().all().stream()
+                .filter(person -> person.groups().stream().anyMatch(groups::contains));
+    }
+
+    void keep(IncidentMessage message) {
         var all = new HashMap<>(told());
-        all.put(incident.topic(), incident);
+        all.put(message.topic(), message);
         store(all);
     }
 
     /// Repeats a write that has failed.
     void storeAgain() {
         store(told());
+        incidents.recorder().store();
     }
 
-    private void store(Map<Topic, Incident> all) {
+    private void store(Map<Topic, IncidentMessage> all) {
         if (!isUnstored && all.equals(told())) {
             return;
         }
@@ -154,7 +233,7 @@ final class Messages {
             around.notebook()
                     .write(
                             "told/" + page,
-                            all.values().stream().map(Incident::row).toList());
+                            all.values().stream().map(IncidentMessage::row).toList());
             isUnstored = false;
         } catch (Journal.JournalException e) {
             if (!isUnstored) {
@@ -164,11 +243,11 @@ final class Messages {
         }
     }
 
-    private Map<Topic, Incident> told() {
+    private Map<Topic, IncidentMessage> told() {
         if (kept.isEmpty()) {
             kept = Optional.of(around.notebook().read("told/" + page).stream()
-                    .map(Incident::of)
-                    .collect(Collectors.toUnmodifiableMap(Incident::topic, incident -> incident)));
+                    .map(IncidentMessage::of)
+                    .collect(Collectors.toUnmodifiableMap(IncidentMessage::topic, message -> message)));
         }
         return kept.get();
     }

@@ -26,11 +26,21 @@ public record Notebook(Outbox outbox) {
     }
 
     void write(String page, List<List<String>> rows) {
-        var text = rows.stream()
+        write(Map.of(page, rows));
+    }
+
+    /// Writes several pages at once.
+    void write(Map<String, List<List<String>>> pages) {
+        var texts =
+                pages.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, page -> text(page.getValue())));
+        outbox.delivered(OWNER, List.of(), texts);
+    }
+
+    private static String text(List<List<String>> rows) {
+        return rows.stream()
                 .map(row -> row.stream()
                         .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")))
                 .collect(Collectors.joining("\n"));
-        outbox.delivered(OWNER, List.of(), Map.of(page, text));
     }
 }

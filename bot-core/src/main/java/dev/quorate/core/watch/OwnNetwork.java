@@ -2,6 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,10 +29,10 @@ final class OwnNetwork {
     private String wave = Marks.SILENCE;
     private Duration lastJoined = Duration.ZERO;
 
-    OwnNetwork(List<WatchedRoom> watched, WatchSettings settings, Surroundings around) {
-        this.settings = settings;
-        clock = around.clock();
-        watched.forEach(room -> rooms.add(new Room(room, around)));
+    OwnNetwork(List<WatchedRoom> watched, Watch.Common common) {
+        settings = common.settings();
+        clock = common.around().clock();
+        watched.forEach(room -> rooms.add(new Room(room, common)));
     }
 
     /// Notes whether a cluster is silent, and returns whether this message speaks for it.
@@ -65,17 +66,17 @@ final class OwnNetwork {
         private final Incidents incidents;
         private List<ClusterName> cutOff = List.of();
 
-        Room(WatchedRoom room, Surroundings around) {
+        Room(WatchedRoom room, Watch.Common common) {
             clusters = room.clusters();
             incidents = new Incidents(
-                    new Messages(room.name(), "", List.of(room.name()), room.groups(), around), this, settings.every());
+                    new Messages(room.name(), "", List.of(room.name()), room.groups(), common), this, settings.every());
         }
 
         void round() throws InterruptedException {
             cutOff = clusters.stream().filter(silent::containsKey).toList();
             var marks = new HashMap<>(Map.of(Marks.SILENCE, settings.every()));
             cutOff.forEach(name -> marks.put(silent.getOrDefault(name, Marks.SILENCE), settings.every()));
-            var trouble = new Trouble(marks, cutOff.toString(), true);
+            var trouble = new Trouble(marks, cutOff.toString(), Urgency.OUTAGE);
             // While one cluster is left, it is not over, and that one gets a message of its own.
             var troubles = cutOff.isEmpty()
                     ? Map.<Topic, Trouble>of()
@@ -88,14 +89,17 @@ final class OwnNetwork {
             var names = cutOff.stream().limit(NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
                     + (cutOff.size() > NAMED ? " and " + (cutOff.size() - NAMED) + " more" : "");
             var next = "diagnose on " + cutOff.getFirst();
-            var report = Report.of(List.of(
-                            Report.Row.headline("I cannot reach " + names + ". That may be my own network."),
-                            Report.Row.text("Several clusters went silent at once."),
-                            Report.Row.text("If their clients still work, the clusters are well. Stop and replace"
-                                    + " nothing. Check the network of my machine, then ask me:"),
-                            Report.Row.command(next)))
-                    .offering(List.of(next));
-            return Optional.of(Explanation.of(question.trouble(), report));
+            var rows = new ArrayList<>(List.of(
+                    Report.Row.headline("I cannot reach " + names + ". That may be my own network."),
+                    Report.Row.text("Several clusters went silent at once.")));
+            var nextStep = List.of(
+                    Report.Row.text("If their clients still work, the clusters are well. Stop and replace"
+                            + " nothing. Check the network of my machine, then ask me:"),
+                    Report.Row.command(next));
+            rows.addAll(nextStep);
+            return Optional.of(
+                    Explanation.of(question.trouble(), Report.of(rows).offering(List.of(next)))
+                            .advising(nextStep));
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.question.StateLine;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -45,6 +46,13 @@ record Sight(
     /// Whether some member has read through a quorum.
     boolean serves() {
         return seen.answered().stream().anyMatch(view -> view.reading() instanceof EndpointView.Current);
+    }
+
+    /// Whether it shows how the cluster is, even if that is down. A refused connection shows a member that is.
+    boolean showsCluster() {
+        var isReached = !seen.answered().isEmpty()
+                || !silent(EndpointView.Silence.REFUSED).isEmpty();
+        return serves() || (isReached && !StateLine.cannotSee(seen, findings));
     }
 
     /// The hosts whose endpoints are silent in this way.

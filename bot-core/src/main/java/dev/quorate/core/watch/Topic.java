@@ -15,9 +15,15 @@ record Topic(String name) {
     static final Topic NETWORK = new Topic("network");
 
     static final Topic LATE = new Topic("late");
+    static final Topic PAGING = new Topic("paging");
     static final Topic DELETED_KEYS = new Topic("keys-deleted");
     static final Topic DIFFERENT_DATA = new Topic("data-differs");
     static final Topic LATE_SNAPSHOT = new Topic("snapshot-late");
+
+    /// Whether it says nothing about any cluster.
+    boolean isAboutBot() {
+        return equals(LATE) || equals(PAGING);
+    }
 
     boolean isAboutSnapshots() {
         return name.startsWith("snapshot-");

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.incident.Urgency;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,16 +12,25 @@ import java.util.function.Predicate;
 ///   open and begins none.
 /// - `mayLast`: further marks that this look does not prove to be over, because they are hidden or excused
 /// - `signs`: when they change, the message is written anew
-/// - `calls`: whether people are called, or only shown the message
+/// - `urgency`: of its worst mark
 /// - `needsHosts`: whether the hosts are looked at even without a message, since only they can show a loss of data
 record Trouble(
-        Map<String, Duration> marks, Predicate<String> mayLast, String signs, boolean calls, boolean needsHosts) {
+        Map<String, Duration> marks, Predicate<String> mayLast, String signs, Urgency urgency, boolean needsHosts) {
     Trouble {
         marks = Map.copyOf(marks);
     }
 
-    Trouble(Map<String, Duration> marks, String signs, boolean calls) {
-        this(marks, _ -> false, signs, calls, false);
+    Trouble(Map<String, Duration> marks, String signs, Urgency urgency) {
+        this(marks, _ -> false, signs, urgency, false);
+    }
+
+    /// Whether people are called, or only shown the message.
+    boolean calls() {
+        return urgency != Urgency.NONE;
+    }
+
+    Trouble withoutCall() {
+        return new Trouble(marks, mayLast, signs, Urgency.NONE, needsHosts);
     }
 
     boolean isOver(String mark) {
@@ -28,13 +38,13 @@ record Trouble(
     }
 
     Trouble excused() {
-        return new Trouble(Map.of(), mark -> !isOver(mark), signs, calls, false);
+        return new Trouble(Map.of(), mark -> !isOver(mark), signs, urgency, false);
     }
 
     /// `atOnce` is for an alert that nobody has heard of: it has waited already.
     Trouble withAlerts(String names, boolean atOnce) {
         var waits = new HashMap<>(marks);
         waits.replaceAll((_, wait) -> atOnce ? Duration.ZERO : wait);
-        return new Trouble(waits, mayLast, signs + " " + names, calls, needsHosts);
+        return new Trouble(waits, mayLast, signs + " " + names, urgency, needsHosts);
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.incident.Urgency;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     private Trouble of(Topic topic, List<Finding> findings) {
         if (topic.isAboutSnapshots()) {
             // The schedule has waited already, and nobody needs to get up for it.
-            return new Trouble(Map.of(topic.name(), Duration.ZERO), topic.name(), false);
+            return new Trouble(Map.of(topic.name(), Duration.ZERO), topic.name(), Urgency.NONE);
         }
         var marks = new TreeMap<String, Duration>();
         for (var finding : findings) {
@@ -119,10 +120,18 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .collect(Collectors.joining(" "));
+        return new Trouble(marks, _ -> !showsAllOf(topic), signs, urgency(topic, findings), false);
+    }
+
+    /// A critical finding about the data is an alarm that stops all writes, or a loss.
+    private Urgency urgency(Topic topic, List<Finding> findings) {
+        if (findings.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL)) {
+            return topic.isAboutData() ? Urgency.OUTAGE : Urgency.CRITICAL;
+        }
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
                         || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
-        return new Trouble(marks, _ -> !showsAllOf(topic), signs, isUrgent, false);
+        return isUrgent ? Urgency.WARNING : Urgency.NONE;
     }
 
     /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
@@ -141,7 +150,14 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         var isLeftDown = isClear()
                 && !sight.planned().isExecuting()
                 && !sight.planned().down().isEmpty();
-        return Optional.of(new Trouble(marks, this::mayLast, signs(), true, isLeftDown));
+        return Optional.of(new Trouble(marks, this::mayLast, signs(), urgency(marks.keySet()), isLeftDown));
+    }
+
+    private Urgency urgency(Set<String> marksOfMembers) {
+        if (marksOfMembers.stream().anyMatch(Marks::isGrave)) {
+            return Urgency.OUTAGE;
+        }
+        return marksOfMembers.stream().allMatch(this::isJoining) ? Urgency.WARNING : Urgency.CRITICAL;
     }
 
     private Optional<String> findOutage() {
@@ -217,10 +233,13 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         if (sight.defragmenting().contains(host)) {
             return LONG_DEFRAGMENTATION;
         }
-        var isJoining = sight.seen().health() instanceof ClusterHealth.Clear clear
+        return isJoining(host) ? LASTING : brief;
+    }
+
+    private boolean isJoining(String host) {
+        return sight.seen().health() instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .filter(member -> member.where().equals(host))
                         .allMatch(member -> member.learner() || !member.started());
-        return isJoining ? LASTING : brief;
     }
 }

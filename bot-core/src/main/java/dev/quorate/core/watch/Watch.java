@@ -3,6 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
@@ -40,12 +41,16 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private static final Duration LATE_AT_FIRST = Duration.ofMinutes(2);
 
+    /// A crash loses no more of a history's figures than this, unless the bot watches hundreds of clusters.
+    private static final Duration BETWEEN_SAVED_HISTORIES = Duration.ofMinutes(1);
+
     /// What the lookouts share.
     record Common(
             WatchSettings settings,
             Surroundings around,
             Quiets quiets,
-            OwnNetwork network,
+            IncidentRecorder recorder,
+            HistoryStore histories,
             Pacing pacing,
             Executor threads,
             Set<ClusterName> withRoommates) {
@@ -66,12 +71,21 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private final Common common;
     private final AlertOwners owners;
-    private final List<OwnLateness> lateness;
+    private final OwnNetwork network;
+    private final List<OwnTroubles> ownTroubles;
+    private final List<PagerFeed> pagers;
+    private final Optional<HeartbeatFeed> heartbeat;
     private final Map<ClusterName, Lookout> lookouts = new LinkedHashMap<>();
     private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    public Watch(List<? extends ClusterReader> clusters, WatchSettings settings, Surroundings around, Quiets quiets) {
+    public Watch(
+            List<? extends ClusterReader> clusters,
+            WatchSettings settings,
+            Surroundings around,
+            Quiets quiets,
+            IncidentRecorder recorder,
+            Paging paging) {
         var inventories = clusters.stream().map(ClusterReader::inventory).toList();
         var watched = clusters.stream()
                 .filter(cluster -> settings.looksAt(cluster.inventory().name()))
@@ -81,19 +95,23 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                 .sum();
 
         var rooms = WatchedRoom.of(inventories, settings);
-        common = new Common(
-                settings,
-                around,
-                quiets,
-                new OwnNetwork(rooms, settings, around),
-                new Pacing(endpoints, settings.every(), around.clock()),
-                threads,
-                withRoommates(inventories));
-        lateness = rooms.stream().map(room -> new OwnLateness(room, common)).toList();
+        var pacing = new Pacing(endpoints, settings.every(), around.clock());
+        var histories = new HistoryStore(
+                around.notebook(),
+                around.clock(),
+                Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pacing.betweenSamples())));
+        common = new Common(settings, around, quiets, recorder, histories, pacing, threads, withRoommates(inventories));
+        network = new OwnNetwork(rooms, common);
+        ownTroubles = rooms.stream().map(room -> new OwnTroubles(room, common)).toList();
+        pagers = paging.pagers().stream()
+                .map(pager -> new PagerFeed(pager, paging.webPage(), common))
+                .toList();
+        heartbeat = paging.heartbeat()
+                .map(receiver -> new HeartbeatFeed(receiver, this::whyNotObserving, settings.every()));
         owners = new AlertOwners(watched);
         for (var cluster : watched) {
             var firstSample = common.pacing().firstSample(lookouts.size(), watched.size());
-            lookouts.put(cluster.inventory().name(), new Lookout(cluster, common, firstSample));
+            lookouts.put(cluster.inventory().name(), new Lookout(cluster, common, network, firstSample));
         }
     }
 
@@ -105,6 +123,33 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                 .filter(cluster -> cluster.rooms().stream().anyMatch(room -> counts.getOrDefault(room, 0L) > 1))
                 .map(Inventory::name)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// Continues the incidents of the last bot. Those of clusters and rooms that are no longer watched end here, so
+    /// that their alerts do.
+    public void resumeIncidents() {
+        var recorder = common.recorder();
+        recorder.load();
+        var sources = Stream.concat(
+                        lookouts.keySet().stream().map(ClusterName::value),
+                        ownTroubles.stream().map(OwnTroubles::room))
+                .collect(Collectors.toSet());
+        var ended =
+                new IncidentEvent.Ended(common.around().clock().now(), "My configuration no longer has me watch this.");
+        for (var incident : recorder.recent()) {
+            var isWatched = sources.contains(IncidentRecorder.source(incident.opened()));
+            recorder.add(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
+        }
+        recorder.store();
+    }
+
+    public IncidentRecorder incidents() {
+        return common.recorder();
+    }
+
+    /// Lets the message of this cluster show a new owner now, and not at the next regular look.
+    public void lookSoon(ClusterName cluster) {
+        Optional.ofNullable(loops.get(cluster)).ifPresent(loop -> loop.woken.release());
     }
 
     /// The clusters' looks are spread evenly over the time between two of them.
@@ -119,32 +164,89 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             lookout.onDisconnect(loop.woken::release);
             threads.execute(loop);
         }
-        if (!lateness.isEmpty()) {
+        if (!ownTroubles.isEmpty()) {
             Round own = () -> {
                 lookAtBot();
                 return every.dividedBy(5);
             };
             threads.execute(new Loop("myself", own, Duration.ZERO));
         }
+        if (!lookouts.isEmpty()) {
+            Round saving = () -> {
+                common.histories().saveDue();
+                return every;
+            };
+            threads.execute(new Loop("the histories", saving, every));
+        }
+        for (var pager : pagers) {
+            var loop = new Loop("the pager", pager::round, Duration.ZERO);
+            common.recorder().onChange(loop.woken::release);
+            threads.execute(loop);
+        }
+        heartbeat.ifPresent(feed -> threads.execute(new Loop("the heartbeat", feed::round, every)));
     }
 
     /// Looks at every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the next
-    /// look
-    /// is due.
+    /// look is due.
     public Duration lookOnce() throws InterruptedException {
         var due = new ArrayList<>(List.of(common.settings().every()));
         for (var lookout : lookouts.values()) {
             due.add(lookout.round());
         }
         lookAtBot();
+        common.histories().saveDue();
+        for (var pager : pagers) {
+            var _ = pager.round();
+        }
+        if (heartbeat.isPresent()) {
+            var _ = heartbeat.get().round();
+        }
         return Collections.min(due);
     }
 
     private void lookAtBot() throws InterruptedException {
-        common.network().round();
-        for (var room : lateness) {
-            room.round(this::isLateFor);
+        network.round();
+        for (var room : ownTroubles) {
+            room.round(this::isLateFor, pagers);
         }
+    }
+
+    /// Returns why the watch might miss an outage now. One cluster that is out of sight has its own call, so that
+    /// counts only if all are.
+    private Optional<String> whyNotObserving() {
+        var watched = lookouts.values().stream()
+                .filter(lookout -> common.settings().speaksOf(lookout.name()))
+                .toList();
+        if (!common.around().notebook().outbox().isOurs()) {
+            return Optional.of("I do not lead");
+        }
+        if (watched.isEmpty()) {
+            return Optional.of("no cluster has `watch: true`");
+        }
+        if (watched.stream().anyMatch(lookout -> !lookout.hasLooked() || isLateFor(lookout.name()))) {
+            return Optional.of("I have not looked at every cluster in time");
+        }
+        return watched.stream().anyMatch(Lookout::seesCluster)
+                        || watched.stream().allMatch(Lookout::isQuiet)
+                ? Optional.empty()
+                : Optional.of("I cannot see any cluster");
+    }
+
+    public boolean hasPagers() {
+        return !pagers.isEmpty();
+    }
+
+    /// For `status`: which pagers fail, and why no heartbeat is sent.
+    public List<String> pagingTroubles() {
+        return Stream.concat(
+                        pagers.stream()
+                                .flatMap(pager -> pager.status().flatMap(PagerFeed.Status::failure).stream())
+                                .map(why -> "My alerts are not delivered: " + why + "."),
+                        heartbeat
+                                .flatMap(HeartbeatFeed::obstacle)
+                                .map(why -> "I send no heartbeat: " + why + ".")
+                                .stream())
+                .toList();
     }
 
     private boolean isLateFor(ClusterName cluster) {
@@ -205,7 +307,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         byCluster.forEach((name, own) -> {
             try {
                 if (Objects.requireNonNull(lookouts.get(name)).take(own)) {
-                    Optional.ofNullable(loops.get(name)).ifPresent(loop -> loop.woken.release());
+                    lookSoon(name);
                 }
             } catch (Journal.JournalException e) {
                 failures.add(e);
@@ -229,6 +331,10 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+        if (common.around().notebook().outbox().isOurs()) {
+            common.recorder().store();
+            common.histories().saveAll();
         }
     }
 

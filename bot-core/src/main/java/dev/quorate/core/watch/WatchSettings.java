@@ -10,13 +10,22 @@ import java.util.Set;
 /// - `onCall`: the clusters whose findings are told, each with the groups that are called
 /// - `showsAll`: whether the other clusters are looked at too, for the page, the metrics and alerts
 /// - `every`: the time between two looks at a cluster. Trouble that lasts as long is told.
-public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
+/// - `hasStore`: false while the database is away. Nobody can say `ack` then.
+public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every, boolean hasStore) {
 
     public static final Duration EVERY = Duration.ofSeconds(10);
     public static final WatchSettings OFF = new WatchSettings(Map.of(), false, EVERY);
 
     public WatchSettings {
         onCall = Map.copyOf(onCall);
+    }
+
+    public WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
+        this(onCall, showsAll, every, true);
+    }
+
+    public WatchSettings withoutStore() {
+        return new WatchSettings(onCall, showsAll, every, false);
     }
 
     public boolean speaksOf(ClusterName cluster) {

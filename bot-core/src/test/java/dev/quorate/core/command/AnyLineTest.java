@@ -85,6 +85,8 @@ class AnyLineTest {
                         member.stream().map(Target::word));
             case ParsedCommand.Deny deny -> Stream.of(deny.plan());
             case ParsedCommand.Quiet quiet -> quiet.cluster().stream().map(ClusterName::value);
+            case ParsedCommand.Ack(var cluster, var word, _) ->
+                Stream.concat(cluster.stream().map(ClusterName::value), word.stream());
             case ParsedCommand.Withdraw withdraw -> Stream.of(withdraw.plan());
             case ParsedCommand.Recheck(var plan) -> Stream.of(plan);
             case ParsedCommand.Control control ->

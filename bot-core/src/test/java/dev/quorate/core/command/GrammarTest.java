@@ -87,6 +87,7 @@ class GrammarTest {
                         "deny",
                         "withdraw",
                         "recheck",
+                        "ack",
                         "stop",
                         "resume",
                         "retry",

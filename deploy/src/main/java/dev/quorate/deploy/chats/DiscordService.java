@@ -8,6 +8,7 @@ import dev.quorate.chat.discord.inbound.Gateway;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
@@ -36,7 +37,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("token-file", "guilds", "api-url", "gateway-url", WayOut.KEY));
+        var section = field.section(List.of("token-file", "guilds", "api-url", "gateway-url", CaFile.KEY));
         var example = "[\"290926798626357999\"]";
         var guilds = section.need("guilds", example);
         guilds.texts(example).stream()

@@ -8,6 +8,7 @@ import dev.quorate.core.delivery.CheckResult.Grade;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
@@ -26,7 +27,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
             MattermostService::read);
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("url", "token-file", "socket-url", WayOut.KEY));
+        var section = field.section(List.of("url", "token-file", "socket-url", CaFile.KEY));
         section.need("url", "https://chat.example.com");
         return new MattermostService(
                 section.base("url").orElseThrow(),

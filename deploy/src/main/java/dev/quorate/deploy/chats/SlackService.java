@@ -8,6 +8,7 @@ import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
@@ -45,7 +46,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
 
     private static ChatService read(YamlField field) {
         var section = field.section(List.of(
-                "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", WayOut.KEY));
+                "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", CaFile.KEY));
         var mode = section.need("mode", "socket");
         var read = switch (mode.text("socket or http")) {
             case "socket" -> socket(section);

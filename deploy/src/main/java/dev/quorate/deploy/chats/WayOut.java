@@ -2,11 +2,10 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.CheckResult.Grade;
-import dev.quorate.core.network.Authorities;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.network.Network;
+import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.Section;
-import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.Optional;
 
 /// How a chat is reached: through the proxy of the environment, trusting the machine's authorities and its `ca-file`.
 record WayOut(Optional<Path> caFile) {
-    static final String KEY = "ca-file";
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
     interface Examination {
@@ -25,16 +23,7 @@ record WayOut(Optional<Path> caFile) {
     }
 
     static WayOut read(Section chat) {
-        return new WayOut(chat.read(KEY, field -> Optional.of(authorities(field)), Optional.empty()));
-    }
-
-    private static Path authorities(YamlField field) {
-        var file = field.path("company-ca.pem");
-        if (Authorities.in(file).isEmpty()) {
-            throw field.wrong("no certificate can be read from " + file
-                    + "; name a readable PEM file with the authority's certificate");
-        }
-        return file;
+        return new WayOut(CaFile.in(chat));
     }
 
     Network network() throws Blocked {

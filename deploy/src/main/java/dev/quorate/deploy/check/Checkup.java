@@ -5,11 +5,13 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.network.Blocked;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.OwnTime;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.http.paging.WebClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,7 @@ public final class Checkup {
                     .services()
                     .forEach(service -> chats.add(new Part(
                             service.name(), executor.submit(() -> ServiceFindings.of(configuration, service, clock)))));
+            var paging = new Part("paging", executor.submit(() -> paging(executor)));
             var findings =
                     awaited(List.of(new Part("store", executor.submit(() -> StoreFindings.of(configuration.store())))));
             findings.addAll(PolicyFindings.of(configuration));
@@ -96,10 +99,24 @@ public final class Checkup {
                 findings.addAll(drills.get().doubles());
             }
             findings.addAll(awaited(chats));
+            findings.addAll(
+                    awaited(List.of(paging), WebClient.DEADLINE.multipliedBy(2).plus(GRACE)));
             SlowBot.note(clock.lostLately()).ifPresent(note -> findings.add(CheckLine.of("bot", note)));
             return findings;
         } finally {
             executor.shutdownNow();
+        }
+    }
+
+    private List<CheckLine> paging(ExecutorService executor) throws ExecutionException, InterruptedException {
+        try (var paging = new PagingFindings(configuration)) {
+            var lines = new ArrayList<CheckLine>();
+            for (var check : executor.invokeAll(paging.checks())) {
+                lines.addAll(check.get());
+            }
+            return lines;
+        } catch (Blocked e) {
+            return List.of(CheckLine.fail("paging: " + e.getMessage(), e.instead()));
         }
     }
 

@@ -89,7 +89,8 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                 read.chats(),
                 read.witnesses(),
                 read.http(),
-                read.watch());
+                read.watch(),
+                read.paging());
     }
 
     private static List<String> next(Setup.Written written, Path config, boolean hasUser) {

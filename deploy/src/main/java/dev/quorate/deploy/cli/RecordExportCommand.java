@@ -1,7 +1,8 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.run.RunId;
+import dev.quorate.deploy.record.IncidentExport;
 import dev.quorate.deploy.record.RunExport;
 import dev.quorate.journal.SqlJournal;
 import java.util.List;
@@ -23,7 +24,7 @@ record RecordExportCommand(Arguments given, Streams streams) implements Command 
 
     static final Usage USAGE = Usage.of(
                     "export",
-                    "Prints a run as a document.",
+                    "Prints a run or a whole incident as a document.",
                     (given, _, streams) -> new RecordExportCommand(given, streams))
             .with(Option.CONFIG, FORMAT)
             .taking(RecordReader.RUN)
@@ -33,23 +34,29 @@ record RecordExportCommand(Arguments given, Streams streams) implements Command 
     public int run() {
         var format = given.get(FORMAT).orElse(Format.MD);
         return new RecordReader(given.config(), streams)
-                .withRun(given.word(RecordReader.RUN), (journal, run) -> streams.print(exported(journal, run, format)));
+                .withRun(
+                        given.word(RecordReader.RUN),
+                        (journal, run) -> streams.print(exported(journal, run, format)),
+                        (journal, incident) -> streams.print(exported(journal, incident, format)));
     }
 
     private static List<String> exported(SqlJournal journal, RunId run, Format format) {
-        var sealed = journal.sealed(run);
-        try {
-            var export = new RunExport(journal.entries(run), sealed);
-            return switch (format) {
-                case MD -> export.markdown();
-                case HTML -> export.html();
-                case JSON -> export.json();
-            };
-        } catch (JournalException e) {
-            if (format != Format.JSON || sealed.isEmpty()) {
-                throw e;
-            }
-            return RunExport.asStored(run, sealed, String.valueOf(e.getMessage()));
-        }
+        return switch (format) {
+            case MD -> document(journal, run).markdown();
+            case HTML -> document(journal, run).html();
+            case JSON -> List.of(RunExport.json(journal, run).toPrettyString());
+        };
+    }
+
+    private static RunExport document(SqlJournal journal, RunId run) {
+        return new RunExport(journal.entries(run), journal.sealed(run)).withIncidents(journal.incidents(), journal);
+    }
+
+    private static List<String> exported(SqlJournal journal, IncidentId incident, Format format) {
+        return switch (format) {
+            case MD -> IncidentExport.markdown(journal, incident);
+            case HTML -> IncidentExport.html(journal, incident);
+            case JSON -> IncidentExport.json(journal, incident);
+        };
     }
 }

@@ -2,9 +2,11 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.command.Durations;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.record.IncidentList;
 import dev.quorate.deploy.record.RunList;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.stream.Stream;
 
 /// `quorate record list`.
 record RecordListCommand(Arguments given, Clock clock, Streams streams) implements Command {
@@ -13,7 +15,8 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
     private static final Option<String> CLUSTER = Option.text("--cluster", "CLUSTER", "Only the runs of this cluster.");
     private static final Option<Integer> LIMIT = Option.of("--limit", "N", Integer.class, "Only the newest N runs.");
 
-    static final Usage USAGE = Usage.of("list", "Lists all runs, the newest first.", RecordListCommand::new)
+    static final Usage USAGE = Usage.of(
+                    "list", "Lists all runs and then all incidents, the newest first.", RecordListCommand::new)
             .with(SINCE, CLUSTER, LIMIT, Option.CONFIG, Option.JSON)
             .asIn("record list --since 7d --limit 20");
 
@@ -22,7 +25,13 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
         var filter = filter();
         return new RecordReader(given.config(), streams).withJournal(journal -> {
             var runs = RunList.of(journal, filter);
-            return streams.print(given.json(), runs.json(), runs.lines());
+            var incidents = new IncidentList(journal.incidents(), filter);
+            return streams.print(
+                    given.json(),
+                    Stream.concat(runs.json().stream(), incidents.json().stream())
+                            .toList(),
+                    Stream.concat(runs.lines().stream(), incidents.lines().stream())
+                            .toList());
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.RunId;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -12,12 +13,15 @@ import java.util.function.ToIntFunction;
 
 /// Opens the configured store for the `record` commands. They work with or without a running bot.
 record RecordReader(Path config, Streams streams) {
-    static final Operand RUN = Operand.required("RUN", "The run's ID, or the first characters of its plan's digest.");
+    static final Operand RUN = Operand.required(
+            "RUN", "The ID of a run or an incident, or the first characters of the short ID that the chat shows.");
 
-    int withRun(String word, ToIntBiFunction<SqlJournal, RunId> reader) {
+    int withRun(
+            String word, ToIntBiFunction<SqlJournal, RunId> ofRun, ToIntBiFunction<SqlJournal, IncidentId> ofIncident) {
         return withJournal(journal -> switch (RunSelector.in(journal, word)) {
             case RunSelector.None(var line) -> streams.failed(line);
-            case RunSelector.One(var run) -> reader.applyAsInt(journal, run);
+            case RunSelector.One(var run) -> ofRun.applyAsInt(journal, run);
+            case RunSelector.OneIncident(var incident) -> ofIncident.applyAsInt(journal, incident);
         });
     }
 

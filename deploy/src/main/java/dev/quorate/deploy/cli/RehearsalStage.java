@@ -79,7 +79,7 @@ final class RehearsalStage implements AutoCloseable {
         var address = listener.map(open -> new PageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new Site(
                 new Site.Settings(at, people, List.of(inventory), Optional.empty()),
-                new Site.Sources(engine.watch(), store.journal(), new PageTexts(), new Redaction(), clock),
+                new Site.Sources(engine.watch(), store.journal(), new PageTexts(store), new Redaction(), clock),
                 new Sessions(clock)));
         console = new ConsoleChat(
                 new ConsoleChat.Settings(

@@ -16,7 +16,8 @@ public record Configuration(
         Chats chats,
         Witnesses witnesses,
         Optional<HttpSettings> http,
-        WatchSettings watch) {
+        WatchSettings watch,
+        PagingSettings paging) {
     public Configuration {
         clusters = List.copyOf(clusters);
     }

@@ -34,7 +34,9 @@ public final class ConfigurationFile {
             "policy",
             "chats",
             "witness",
-            "http");
+            "http",
+            "alertmanager",
+            "heartbeat");
 
     private static final String CHATS = "{console: {socket: /run/quorate/chat.sock}}";
 
@@ -99,6 +101,7 @@ public final class ConfigurationFile {
                 policy.get(),
                 people.get(),
                 top.find("http").isPresent()));
+        var paging = mistakes.read(() -> PagingSection.read(top));
         mistakes.refuse();
         var allowAs = chats.get().console().filter(Chats.Console::allowAs).isPresent();
         return new Configuration(
@@ -109,7 +112,8 @@ public final class ConfigurationFile {
                 chats.get(),
                 witnesses.get(),
                 http.get(),
-                watch.get());
+                watch.get(),
+                paging.get());
     }
 
     private static String text(Path file) {

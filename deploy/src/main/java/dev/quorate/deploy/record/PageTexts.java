@@ -1,12 +1,13 @@
 package dev.quorate.deploy.record;
 
+import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Entry;
 import dev.quorate.http.page.RunTexts;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Gives the web page the words of `quorate record`. It gets no JSON, which holds the units' settings.
-public record PageTexts() implements RunTexts {
+public record PageTexts(Store store) implements RunTexts {
 
     @Override
     public List<Told> history(List<Entry> run) {
@@ -15,11 +16,15 @@ public record PageTexts() implements RunTexts {
 
     @Override
     public String markdown(List<Entry> run, UnaryOperator<String> veil) {
-        return String.join("\n", new RunExport(run, List.of(), veil).markdown()) + "\n";
+        return String.join("\n", export(run, veil).markdown()) + "\n";
     }
 
     @Override
     public String html(List<Entry> run, UnaryOperator<String> veil) {
-        return String.join("\n", new RunExport(run, List.of(), veil).html()) + "\n";
+        return String.join("\n", export(run, veil).html()) + "\n";
+    }
+
+    private RunExport export(List<Entry> run, UnaryOperator<String> veil) {
+        return new RunExport(run, List.of(), veil).withIncidents(store.incidents(), store.journal());
     }
 }

@@ -14,11 +14,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/// Verifies a run's export from `quorate record export --format json` against its own hashes. It reads the file once,
+/// Verifies the export of a run or an incident from `quorate record export --format json` against its own hashes. It
+/// reads the file once,
 /// event by event, so the file may be larger than memory.
 public final class RecordFile {
     static final String FORMAT = "quorate-record-1";
+
+    /// An export like a run's, with the exports of the incident's plans under `plans`.
+    static final String INCIDENT_FORMAT = "quorate-incident-1";
 
     private static final List<String> FIELDS =
             List.of("position", "previous", "run", "sequence", "at", "kind", "body", "head");
@@ -36,8 +42,14 @@ public final class RecordFile {
     private Optional<SealedEvent> last = Optional.empty();
     private Optional<String> first = Optional.empty();
     private boolean witnessed;
+    private final boolean isPlanOfIncident;
+    /// The runs that the incident's own events name, and those that the file has.
+    private final Set<String> namedPlans = new TreeSet<>();
 
-    private RecordFile(Optional<Checkpoint> witness) {
+    private final Set<String> includedPlans = new TreeSet<>();
+
+    private RecordFile(Optional<Checkpoint> witness, boolean isPlanOfIncident) {
+        this.isPlanOfIncident = isPlanOfIncident;
         this.witness = witness;
     }
 
@@ -45,7 +57,7 @@ public final class RecordFile {
     /// export cannot verify any other.
     public static Verification verify(Path file, Optional<Checkpoint> witness) {
         try (var json = JSON.createParser(file.toFile())) {
-            var read = new RecordFile(witness);
+            var read = new RecordFile(witness, false);
             read.all(json);
             return read.verification();
         } catch (JsonProcessingException e) {
@@ -57,12 +69,35 @@ public final class RecordFile {
 
     private void all(JsonParser json) throws IOException {
         if (json.nextToken() == JsonToken.START_OBJECT) {
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                field(json.currentName(), json);
-            }
+            fields(json);
             if (json.nextToken() != null) {
                 first = first.or(() -> Optional.of("It has extra text after its end."));
             }
+        }
+    }
+
+    private void fields(JsonParser json) throws IOException {
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            field(json.currentName(), json);
+        }
+    }
+
+    private void plans(JsonParser json) throws IOException {
+        if (isPlanOfIncident || !json.isExpectedStartArrayToken()) {
+            json.skipChildren();
+            return;
+        }
+        while (json.nextToken() == JsonToken.START_OBJECT) {
+            var plan = new RecordFile(witness, true);
+            plan.fields(json);
+            if (plan.verification() instanceof Verification.Broken(var why)) {
+                first = first.or(() -> Optional.of("In the export of a plan: " + why));
+            }
+            witnessed |= plan.witnessed;
+            includedPlans.add(plan.run);
+        }
+        if (json.currentToken() != JsonToken.END_ARRAY) {
+            first = first.or(() -> Optional.of("`plans` holds something that is no export."));
         }
     }
 
@@ -73,6 +108,7 @@ public final class RecordFile {
             case "run" -> run = json.getValueAsString("");
             case "checkpoint" -> said = checkpoint(json.readValueAsTree());
             case "events" -> events(json);
+            case "plans" -> plans(json);
             default -> json.skipChildren();
         }
     }
@@ -102,11 +138,23 @@ public final class RecordFile {
         var before = last;
         last = Optional.of(event);
         ofRun = event.ofRun(ofRun);
+        planOf(event).ifPresent(namedPlans::add);
         if (event.sequence() != events
                 || before.filter(one -> !one.run().equals(event.run())).isPresent()) {
             return Optional.of("Event " + events + " of run " + event.run() + " is missing.");
         }
         return Verification.mismatch(before, event).or(() -> another(event));
+    }
+
+    private static Optional<String> planOf(SealedEvent event) {
+        try {
+            return event.kind().equals("plan-asked")
+                    ? Optional.of(JSON.readTree(event.body()).at("/run/value").asText())
+                    : Optional.empty();
+        } catch (JsonProcessingException _) {
+            // Its hash does not match either.
+            return Optional.empty();
+        }
     }
 
     private Optional<String> another(SealedEvent event) {
@@ -119,7 +167,7 @@ public final class RecordFile {
     }
 
     private Verification verification() {
-        if (!FORMAT.equals(format)) {
+        if (!FORMAT.equals(format) && !INCIDENT_FORMAT.equals(format)) {
             return broken("It is not an export of a run: `format` is not " + FORMAT
                     + ". Write one with `quorate record export RUN --format json`.");
         }
@@ -135,7 +183,11 @@ public final class RecordFile {
         if (said.position() != end.position() || !said.head().equals(end.head())) {
             return Optional.of("It ends before its own checkpoint. Events are missing after " + end.position() + ".");
         }
-        return witness.filter(_ -> !witnessed)
+        if (INCIDENT_FORMAT.equals(format) && !includedPlans.equals(namedPlans)) {
+            return Optional.of(
+                    "The incident has the plans " + namedPlans + ", but the file has " + includedPlans + ".");
+        }
+        return witness.filter(_ -> !witnessed && !isPlanOfIncident)
                 .map(kept -> "It ends at position " + end.position() + " and holds no event at " + kept.position()
                         + ", where the checkpoint was taken. Its end was cut off, or the checkpoint belongs to"
                         + " another run.");

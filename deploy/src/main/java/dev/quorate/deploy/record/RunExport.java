@@ -1,32 +1,39 @@
 package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.CardText;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.PostMortem;
 import dev.quorate.core.picture.Image;
 import dev.quorate.core.picture.QuorumPicture;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.journal.SealedEvent;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.quorate.journal.SqlJournal;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Exports a run's record to be kept or read elsewhere. Every format escapes the text from people and hosts.
 public final class RunExport {
+    private static final Logger LOG = LoggerFactory.getLogger(RunExport.class);
+
     private final RunHistory story;
     private final Progress last;
     private final List<Entry> entries;
     private final List<SealedEvent> sealed;
     private final UnaryOperator<String> veil;
+    private final Markup markup;
+    private final List<IncidentExport> incidents = new ArrayList<>();
 
     /// Both lists must hold all events of one run.
     public RunExport(List<Entry> entries, List<SealedEvent> sealed) {
@@ -36,24 +43,52 @@ public final class RunExport {
     /// For Markdown and HTML, `sealed` may be empty, and texts pass through `veil`.
     RunExport(List<Entry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
         this.veil = veil;
+        markup = new Markup(veil);
         this.story = RunHistory.of(entries);
         this.entries = List.copyOf(entries);
         this.last = Progress.of(entries);
         this.sealed = List.copyOf(sealed);
     }
 
+    /// Lets Markdown and HTML tell of the incidents that the run was part of. One that cannot be read is left out.
+    public RunExport withIncidents(IncidentJournal recorded, Journal journal) {
+        for (var id : recorded.withPlan(last.run())) {
+            try {
+                incidents.add(new IncidentExport(IncidentHistory.read(id, recorded, journal), veil));
+            } catch (JournalException e) {
+                LOG.warn("{} is left out of the export: {}", id, e.getMessage());
+            }
+        }
+        return this;
+    }
+
     /// Returns the input for `quorate record verify FILE`: every event as stored, with position, hashes and text.
     public List<String> json() {
+        return List.of(tree().toPrettyString());
+    }
+
+    private ObjectNode tree() {
         return json(last.run(), last.digest().hex(), last.state().word(), sealed, story.lines());
     }
 
-    /// Like `json`, for a run that this version cannot read: the stored events, and the reason instead of the text.
-    public static List<String> asStored(RunId run, List<SealedEvent> sealed, String why) {
-        return json(run, "", RunList.UNREADABLE, sealed, List.of(why));
+    /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
+    public static ObjectNode json(SqlJournal journal, RunId run) {
+        try {
+            return new RunExport(journal.entries(run), journal.sealed(run)).tree();
+        } catch (JournalException e) {
+            return asStored(journal, run, e);
+        }
     }
 
-    private static List<String> json(
-            RunId run, String plan, String state, List<SealedEvent> sealed, List<String> text) {
+    static ObjectNode asStored(SqlJournal journal, RunId run, JournalException unreadable) {
+        var sealed = journal.sealed(run);
+        if (sealed.isEmpty()) {
+            throw unreadable;
+        }
+        return json(run, "", RunList.UNREADABLE, sealed, List.of(String.valueOf(unreadable.getMessage())));
+    }
+
+    static ObjectNode json(RunId run, String plan, String state, List<SealedEvent> sealed, List<String> text) {
         var end = sealed.getLast();
         var json = JsonNodeFactory.instance
                 .objectNode()
@@ -75,38 +110,45 @@ public final class RunExport {
                     .put("head", event.head());
         }
         text.forEach(json.putArray("text")::add);
-        return List.of(json.toPrettyString());
+        return json;
     }
 
     /// Puts text from others into code spans and blocks, where Markdown syntax has no effect.
     public List<String> markdown() {
-        var lines = new ArrayList<>(List.of("# Run " + last.run(), "", code(title()), ""));
-        new PostMortem(last).facts().forEach((name, text) -> lines.add("- **" + name + ":** " + code(text)));
-        lines.addAll(List.of("", "## Phases (UTC)", ""));
+        return markdown("#");
+    }
+
+    /// `heading` is the mark of its first heading.
+    List<String> markdown(String heading) {
+        var section = heading + "# ";
+        var lines = new ArrayList<>(List.of(heading + " Run " + last.run(), "", markup.code(title()), ""));
+        lines.addAll(markup.factsAsMarkdown(new PostMortem(last).facts()));
+        for (var incident : incidents) {
+            lines.add("");
+            lines.addAll(incident.markdown(heading + "#"));
+        }
+        lines.addAll(List.of("", section + "Phases (UTC)", ""));
         Phase.of(entries, last.request().plan())
-                .forEach(phase -> lines.add("- " + phase.clock() + ", " + phase.seconds() + ": " + code(phase.what())));
+                .forEach(phase ->
+                        lines.add("- " + phase.clock() + ", " + phase.seconds() + ": " + markup.code(phase.what())));
         var picture = QuorumPicture.of(entries);
         lines.addAll(List.of(
                 "",
-                "## Quorum",
+                section + "Quorum",
                 "",
                 "![The quorum through the run](" + embedded(picture) + ")",
                 "",
-                code(picture.altText()),
+                markup.code(picture.altText()),
                 "",
-                "## The plan",
+                section + "The plan",
                 ""));
         plan().forEach(line -> lines.add("    " + line));
-        lines.addAll(
-                List.of("", "## What happened", "", "<details><summary>Every event, and the journal</summary>", ""));
+        lines.addAll(List.of(
+                "", section + "What happened", "", "<details><summary>Every event, and the journal</summary>", ""));
         events().forEach(line -> lines.add("    " + line));
-        lines.addAll(List.of("", "</details>", "", "## Record", ""));
+        lines.addAll(List.of("", "</details>", "", section + "Record", ""));
         facts().forEach(fact -> lines.add("- " + fact));
         return lines;
-    }
-
-    private String code(String text) {
-        return "`" + Escaped.line(veil.apply(text)).replace('`', '\'') + "`";
     }
 
     private String title() {
@@ -119,42 +161,32 @@ public final class RunExport {
 
     /// Returns one self-contained page that loads nothing and runs no script.
     public List<String> html() {
-        var lines = new ArrayList<>(List.of(
-                "<!doctype html>",
-                "<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Run " + last.run() + "</title>",
-                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">",
-                "<meta http-equiv=\"Content-Security-Policy\""
-                        + " content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">",
-                "<style>" + style() + "</style></head><body>",
-                "<h1>" + escaped(veil.apply(title())) + "</h1>",
-                "<p>" + Times.second(story.first().at()) + "</p><dl>"));
-        new PostMortem(last)
-                .facts()
-                .forEach((name, text) ->
-                        lines.add("<dt>" + name + "</dt><dd>" + escaped(Escaped.line(veil.apply(text))) + "</dd>"));
-        lines.add("</dl><h2>Phases</h2><table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
-        Phase.of(entries, last.request().plan())
-                .forEach(phase -> lines.add("<tr><td>" + phase.clock() + "</td><td>" + phase.seconds() + "</td><td>"
-                        + escaped(veil.apply(phase.what())) + "</td></tr>"));
-        var picture = QuorumPicture.of(entries);
-        lines.add("</table><h2>Quorum</h2><figure><img alt=\"" + escaped(picture.altText()) + "\" src=\""
-                + embedded(picture) + "\"></figure>");
-        lines.add("<details><summary>The plan</summary>");
-        lines.addAll(preformatted(plan()));
-        lines.add("</details><details><summary>What happened: every event, and the journal</summary>");
-        lines.addAll(preformatted(events()));
-        lines.add("</details><h2>Run " + last.run() + "</h2><ul>");
-        facts().forEach(fact -> lines.add("<li>" + escaped(fact) + "</li>"));
-        lines.add("</ul></body></html>");
-        return lines;
+        return Markup.page("Run " + last.run(), html(1));
     }
 
-    private static String style() {
-        try (var file = Objects.requireNonNull(RunExport.class.getResourceAsStream("page.css"))) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /// The page's body. `level` is that of its first heading.
+    List<String> html(int level) {
+        var lines = new ArrayList<>(List.of(
+                Markup.heading(level, veil.apply(title())),
+                "<p>" + Times.second(story.first().at()) + "</p><dl>"));
+        lines.addAll(markup.factsAsHtml(new PostMortem(last).facts()));
+        lines.add("</dl>");
+        incidents.forEach(incident -> lines.addAll(incident.html(level + 1)));
+        lines.add(Markup.heading(level + 1, "Phases") + "<table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
+        Phase.of(entries, last.request().plan())
+                .forEach(phase -> lines.add("<tr><td>" + phase.clock() + "</td><td>" + phase.seconds() + "</td><td>"
+                        + Markup.escaped(veil.apply(phase.what())) + "</td></tr>"));
+        var picture = QuorumPicture.of(entries);
+        lines.add("</table>" + Markup.heading(level + 1, "Quorum") + "<figure><img alt=\""
+                + Markup.escaped(picture.altText()) + "\" src=\"" + embedded(picture) + "\"></figure>");
+        lines.add("<details><summary>The plan</summary>");
+        lines.addAll(Markup.preformatted(plan()));
+        lines.add("</details><details><summary>What happened: every event, and the journal</summary>");
+        lines.addAll(Markup.preformatted(events()));
+        lines.add("</details>" + Markup.heading(level + 1, "Run " + last.run()) + "<ul>");
+        facts().forEach(fact -> lines.add("<li>" + Markup.escaped(fact) + "</li>"));
+        lines.add("</ul>");
+        return lines;
     }
 
     private List<String> facts() {
@@ -182,21 +214,5 @@ public final class RunExport {
 
     private List<String> events() {
         return story.eventLines().stream().map(veil).toList();
-    }
-
-    private static List<String> preformatted(List<String> lines) {
-        var block = new ArrayList<String>();
-        block.add("<pre>");
-        lines.forEach(line -> block.add(escaped(line)));
-        block.add("</pre>");
-        return block;
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&#39;");
     }
 }

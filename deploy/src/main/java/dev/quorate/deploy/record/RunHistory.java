@@ -129,6 +129,10 @@ public final class RunHistory {
         return json;
     }
 
+    static boolean isAboutStep(RunEvent event) {
+        return mark(event).isPresent();
+    }
+
     private static String kind(RunEvent event) {
         return switch (event) {
             case RunEvent.Proposed _ -> "plan";

@@ -26,7 +26,7 @@ public final class RunList {
     /// This is shown in place of a state.
     static final String UNREADABLE = "unreadable";
 
-    private record Row(List<String> cells, ObjectNode json) {}
+    record Row(List<String> cells, ObjectNode json) {}
 
     private final List<Row> rows;
 
@@ -75,9 +75,9 @@ public final class RunList {
     private static Row row(Journal journal, RunId run) {
         try {
             var entries = journal.entries(run);
-            return entries.isEmpty() ? unreadable(run, "it has no events") : row(entries);
+            return entries.isEmpty() ? unreadable(run.value(), "it has no events") : row(entries);
         } catch (JournalException e) {
-            return unreadable(run, String.valueOf(e.getMessage()));
+            return unreadable(run.value(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -110,7 +110,7 @@ public final class RunList {
                 Stream.of(Times.second(at), one.run().value(), one.cluster(), word, end.asker(), end.title())
                         .map(Escaped::line)
                         .toList(),
-                json(one.run(), end.state(), end.title())
+                json(one.run().value(), end.state(), end.title())
                         .put("at", one.at())
                         .put("room", one.place().room())
                         .put("thread", one.place().thread())
@@ -122,12 +122,12 @@ public final class RunList {
                         .put("person", end.asker()));
     }
 
-    private static Row unreadable(RunId run, String why) {
-        return new Row(List.of("", run.value(), "", UNREADABLE, "", Escaped.line(why)), json(run, UNREADABLE, why));
+    static Row unreadable(String run, String why) {
+        return new Row(List.of("", run, "", UNREADABLE, "", Escaped.line(why)), json(run, UNREADABLE, why));
     }
 
     /// Unknown fields of a run are null.
-    private static ObjectNode json(RunId run, String state, String text) {
+    private static ObjectNode json(String run, String state, String text) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .putNull("at")
@@ -135,7 +135,7 @@ public final class RunList {
                 .putNull("room")
                 .putNull("thread")
                 .putNull("plan")
-                .put("run", run.value())
+                .put("run", run)
                 .putNull("step")
                 .put("state", state)
                 .put("text", text)
@@ -147,10 +147,14 @@ public final class RunList {
         if (rows.isEmpty()) {
             return List.of(anyOnRecord ? "no run matches --since and --cluster" : "no runs on record yet");
         }
+        return table(HEADINGS, rows);
+    }
+
+    static List<String> table(List<String> headings, List<Row> rows) {
         var table = new ArrayList<List<String>>();
-        table.add(HEADINGS);
+        table.add(headings);
         rows.forEach(row -> table.add(row.cells()));
-        var widths = IntStream.range(0, HEADINGS.size())
+        var widths = IntStream.range(0, headings.size())
                 .map(column -> table.stream()
                         .mapToInt(cells -> cells.get(column).length())
                         .max()

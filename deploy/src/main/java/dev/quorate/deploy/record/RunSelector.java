@@ -1,15 +1,18 @@
 package dev.quorate.deploy.record;
 
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.run.RunId;
 import dev.quorate.journal.SqlJournal;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The run that a user means by an argument: its ID, or the first characters of its plan's digest.
+/// The run or incident that a user means by an argument: its ID, or the first characters of a plan's digest or of
+/// an incident's short id.
 public sealed interface RunSelector {
     record One(RunId run) implements RunSelector {}
+
+    record OneIncident(IncidentId incident) implements RunSelector {}
 
     /// `line` says why no single run matches, and what to type.
     record None(String line) implements RunSelector {}
@@ -20,10 +23,18 @@ public sealed interface RunSelector {
         var fits = exact.isEmpty() && word.length() >= Digest.SHORTEST
                 ? journal.planned(word.toLowerCase(Locale.ROOT))
                 : exact;
-        return switch (fits.size()) {
-            case 1 -> new One(fits.getFirst());
+        var incidents = journal.incidents().all().stream()
+                .filter(id -> id.isMeantBy(word))
+                .toList();
+        var names = Stream.concat(fits.stream(), incidents.stream())
+                .map(Object::toString)
+                .toList();
+        return switch (names.size()) {
+            case 1 -> fits.isEmpty() ? new OneIncident(incidents.getFirst()) : new One(fits.getFirst());
             case 0 -> new None(nothing(word));
-            default -> new None(word + " fits " + fits.size() + " runs: " + list(fits) + "; write one of these");
+            default ->
+                new None(word + " fits " + names.size() + (incidents.isEmpty() ? " runs: " : " runs and incidents: ")
+                        + String.join(", ", names) + "; write one of these");
         };
     }
 
@@ -32,9 +43,5 @@ public sealed interface RunSelector {
                 ? word + " is too short; write the run's id or at least " + Digest.SHORTEST
                         + " characters of its plan's digest"
                 : "no run is called " + word + "; `quorate record list` shows them all";
-    }
-
-    private static String list(List<RunId> runs) {
-        return runs.stream().map(RunId::value).collect(Collectors.joining(", "));
     }
 }

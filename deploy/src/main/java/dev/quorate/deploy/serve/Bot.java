@@ -6,12 +6,15 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
+import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.network.Blocked;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Witness;
+import dev.quorate.core.watch.Paging;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.Chats;
@@ -19,6 +22,7 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.deploy.store.OpenStore;
@@ -94,7 +98,8 @@ final class Bot {
                         kept,
                         witness(),
                         clock),
-                configuration.watch()));
+                configuration.watch(),
+                paging()));
         site = configuration.page().map(this::site);
         site.map(Site::entrance).ifPresent(engine::connect);
         snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
@@ -205,7 +210,12 @@ final class Bot {
                         configuration.people(),
                         clusters,
                         configuration.http().flatMap(HttpSettings::proxy)),
-                new Site.Sources(engine.watch(), store.journal(), new PageTexts(), access.redaction(), clock),
+                new Site.Sources(
+                        engine.watch(),
+                        store.journal(),
+                        new PageTexts(store.journal().store()),
+                        access.redaction(),
+                        clock),
                 web.sessions(clock));
     }
 
@@ -283,6 +293,11 @@ final class Bot {
         }
     }
 
+    /// Records the incidents that this process has seen while the store was away.
+    void adopt(List<Incident> incidents) {
+        engine.watch().incidents().adopt(incidents);
+    }
+
     Map<ClusterName, Instant> quiets() {
         return engine.watch().quiets();
     }
@@ -302,6 +317,14 @@ final class Bot {
                 new LeaderOnlyEtcd(ports.etcd(), this::mayAct),
                 new LeaderOnlyHosts(ports.hosts(), this::mayAct),
                 new SystemResolver());
+    }
+
+    private Paging paging() {
+        try {
+            return open(new PagingWiring(configuration.paging())).paging(configuration.page());
+        } catch (Blocked e) {
+            throw new CannotStart("paging: " + e.getMessage() + "; " + e.instead(), e);
+        }
     }
 
     /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.

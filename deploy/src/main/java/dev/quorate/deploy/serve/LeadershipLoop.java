@@ -115,7 +115,10 @@ public final class LeadershipLoop {
             web.pulse().starting();
             var made = made(store, whenQuiet);
             turn.set(made);
-            made.bot().start(this::endStandby);
+            made.bot().start(() -> {
+                endStandby();
+                made.bot().adopt(storeless.takeIncidents());
+            });
             ready.run();
             reloads.listening(configuration);
         }

@@ -5,10 +5,15 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.network.Blocked;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Notebook;
@@ -16,9 +21,11 @@ import dev.quorate.core.watch.Quiets;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.runbooks.Runbooks;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,11 +47,16 @@ final class StorelessWatch implements AutoCloseable {
             "My own database is away too. Until it is back I take no commands, but `quorate diagnose` works on my"
                     + " machine. I will not update this message afterwards.";
 
+    /// Longer than any lease. After this time another bot has led, and has its own incidents.
+    private static final Duration UNTIL_LEADING = Duration.ofMinutes(6);
+
     private final Configuration configuration;
     private final Access access;
     private final Clock clock;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Map<ClusterName, Instant> quiets = Map.of();
+    private IncidentJournal incidents = IncidentJournal.NONE;
+    private Duration closedAt = Duration.ZERO;
     private boolean isOn;
 
     StorelessWatch(Configuration configuration, Access access, Clock clock) {
@@ -58,6 +70,17 @@ final class StorelessWatch implements AutoCloseable {
         quiets = Map.copyOf(ends);
     }
 
+    /// Returns, once, the incidents of its last turn that were critical. Call it after `close`.
+    synchronized List<Incident> takeIncidents() {
+        var seen = clock.elapsed().minus(closedAt).compareTo(UNTIL_LEADING) < 0 ? incidents : IncidentJournal.NONE;
+        incidents = IncidentJournal.NONE;
+        return seen.all().reversed().stream()
+                .map(id -> new Incident(seen.entries(id)))
+                .filter(incident -> incident.all(IncidentEvent.Called.class).stream()
+                        .anyMatch(call -> call.event().urgency().compareTo(Urgency.CRITICAL) >= 0))
+                .toList();
+    }
+
     /// Does nothing if it is on already. A failure is only logged, so that the bot still leads when it can.
     synchronized void start(List<ChatPort.Live> consoles) {
         if (isOn || configuration.watch().onCall().isEmpty()) {
@@ -67,18 +90,22 @@ final class StorelessWatch implements AutoCloseable {
         try {
             watch(consoles);
             LOG.warn("the store is away, so I watch the clusters without it");
-        } catch (RuntimeException e) {
+        } catch (Blocked | RuntimeException e) {
             LOG.error("I cannot watch the clusters without the store", e);
         }
     }
 
-    private void watch(List<ChatPort.Live> consoles) {
+    private void watch(List<ChatPort.Live> consoles) throws Blocked {
         var store = new MemoryJournal().store();
+        incidents = store.incidents();
+        var paging = new PagingWiring(configuration.paging());
+        opened.push(paging);
         quiets.forEach(new Quiets(new Notebook(store.outbox()), clock)::set);
         var clusters = configuration.clusters().stream().map(this::readOnly).toList();
         var engine = new Engine(
                 new Parts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
-                configuration.watch());
+                configuration.watch().withoutStore(),
+                paging.paging(configuration.page()).withoutHeartbeat());
         opened.push(engine);
         var chats = new ArrayList<ChatPort>();
         consoles.forEach(console -> chats.add(new CriticalOnly(console.chat(), console::tell)));
@@ -107,6 +134,7 @@ final class StorelessWatch implements AutoCloseable {
     /// It can be started again.
     @Override
     public synchronized void close() {
+        closedAt = isOn ? clock.elapsed() : closedAt;
         isOn = false;
         while (!opened.isEmpty()) {
             try {

@@ -46,7 +46,8 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
                 kept.inbox(),
                 disk,
                 SpoolFolder.below(folder, disk),
-                SightingFiles.below(folder));
+                SightingFiles.below(folder),
+                kept.incidents());
     }
 
     /// Opens the record read-only, even while bots write.

@@ -29,6 +29,7 @@ final class OwnSecrets {
             postgresql.key().ifPresent(files::add);
         }
         configuration.http().ifPresent(http -> files.addAll(http.tokens().files()));
+        files.addAll(configuration.paging().secrets());
         configuration.chats().services().forEach(service -> files.addAll(service.secrets()));
         configuration.clusters().forEach(cluster -> files.addAll(of(cluster)));
         return files;

@@ -2,6 +2,7 @@ package dev.quorate.deploy.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
@@ -26,6 +27,8 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -34,6 +37,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +56,39 @@ final class CheckupTest {
     void a_folder() {
         folder = ConfigurationFolder.in(temporary);
         folder.write(ConfigurationFolder.CONSOLE_ONLY);
+    }
+
+    @Test
+    void each_alertmanager_is_tried_with_its_login_and_no_heartbeat_is_sent() throws IOException, InterruptedException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        var paths = new CopyOnWriteArrayList<String>();
+        server.createContext("/", call -> {
+            try (call) {
+                paths.add(call.getRequestURI().getPath());
+                var isRight = "Basic bWU6cHc=".equals(call.getRequestHeaders().getFirst("Authorization"));
+                call.sendResponseHeaders(
+                        !isRight ? 401 : call.getRequestURI().getPath().startsWith("/api/") ? 200 : 404, -1);
+            }
+        });
+        server.start();
+        var url = "http://127.0.0.1:" + server.getAddress().getPort();
+        try {
+            folder.put("pw", "pw\n", "rw-------");
+            folder.write(ConfigurationFolder.CONSOLE_ONLY + """
+                alertmanager: {url: ["URL", "URL/wrong"], username: me, password-file: pw}
+                heartbeat: {url: "URL/ping"}
+                """.replace("URL", url));
+            assertThat(String.join("\n", lines()))
+                    .containsSubsequence(
+                            "ok    alertmanager: " + url + " takes alerts",
+                            "fail  alertmanager: " + url + " answers HTTP 404",
+                            "ok    heartbeat: " + url + " takes connections",
+                            "fail  paging: no cluster is watched",
+                            "warn  alertmanager: my alerts have no link");
+            assertThat(paths).containsExactlyInAnyOrder("/api/v2/alerts", "/wrong/api/v2/alerts");
+        } finally {
+            server.stop(0);
+        }
     }
 
     private Configuration configuration() {

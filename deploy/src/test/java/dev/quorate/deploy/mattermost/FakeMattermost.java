@@ -38,6 +38,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
     final AtomicInteger postsToLimit = new AtomicInteger();
 
     private final List<ObjectNode> posts = new CopyOnWriteArrayList<>();
+    private final List<ObjectNode> reactions = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private final Set<WebSocket> sockets = new HashSet<>();
     private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -80,6 +81,25 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
             post.withObjectProperty("props").put(prop, "true");
         }
         keep(post, id(person));
+    }
+
+    /// Clicks on the reaction that the bot has put below its newest post with one.
+    public synchronized void clicksReaction(String person) {
+        react(reactions.getLast().deepCopy().put("user_id", id(person)));
+    }
+
+    /// Reacts to the newest post, whoever wrote it.
+    synchronized void reacts(String person, String emoji) {
+        react(JSON.createObjectNode()
+                .put("user_id", id(person))
+                .put("post_id", posts.getLast().path("id").asText())
+                .put("emoji_name", emoji));
+    }
+
+    private ObjectNode react(ObjectNode reaction) {
+        reaction.put("create_at", System.currentTimeMillis());
+        send("reaction_added", JSON.createObjectNode().put("reaction", reaction.toString()));
+        return reaction;
     }
 
     public synchronized List<String> told() {
@@ -166,6 +186,15 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                         : no(400, "api.context.invalid_body_param.app_error");
             }
             case "POST posts" -> create((ObjectNode) JSON.readTree(body));
+            case "POST reactions" -> {
+                var reaction = (ObjectNode) JSON.readTree(body);
+                if (!reaction.path("user_id").asText().equals(BOT)
+                        || post(reaction.path("post_id").asText()).isEmpty()) {
+                    yield no(403, "api.reaction.save_reaction.user_id.app_error");
+                }
+                reactions.add(reaction);
+                yield new Answer(200, react(reaction));
+            }
             case "PUT posts/ID/patch" ->
                 post(id).isEmpty()
                         ? no(403, "api.context.permissions.app_error")

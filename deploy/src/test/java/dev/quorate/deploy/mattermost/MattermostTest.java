@@ -148,6 +148,16 @@ class MattermostTest {
         }
     }
 
+    @Test
+    void a_reaction_to_a_persons_post_says_nothing_in_the_name_of_whoever_reacts() {
+        server.says("alice", "ops", "", "look here", "quorate_ack");
+        server.reacts("bob", "eyes");
+        server.says("bob", "ops", "", "@quorate whoami");
+        awaitTold("is bob");
+        scene.settle();
+        assertThat(server.told()).hasSize(1);
+    }
+
     private void ask() {
         server.says("alice", "ops", "", "@Quorate: replace member 10.0.1.2 because its disk died");
         awaitTold("@bob");

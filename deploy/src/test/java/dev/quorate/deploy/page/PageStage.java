@@ -138,7 +138,7 @@ final class PageStage implements Board, AutoCloseable {
         redaction.learn(List.of(SECRET));
         var site = new Site(
                 new Site.Settings(new PageAddress(url), people, List.copyOf(inventories.values()), proxy),
-                new Site.Sources(this, store.journal(), new PageTexts(), redaction, clock),
+                new Site.Sources(this, store.journal(), new PageTexts(store), redaction, clock),
                 sessions);
         entrance = site.entrance();
         routes = site.routes();

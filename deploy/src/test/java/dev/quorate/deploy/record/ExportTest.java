@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -89,8 +90,9 @@ final class ExportTest {
     @Test
     void a_run_that_this_version_cannot_read_is_verified_as_it_is_stored() throws Exception {
         var end = ((Verification.Whole) journal.verify(Optional.empty())).last();
-        var stored = RunExport.asStored(RecordedRun.RUN, journal.sealed(RecordedRun.RUN), "this version knows no kind");
-        assertThat(verified(String.join("\n", stored), Optional.of(end))).isEqualTo(new Verification.Whole(end));
+        var stored = RunExport.asStored(
+                journal, RecordedRun.RUN, new Journal.JournalException("this version knows no kind"));
+        assertThat(verified(stored.toPrettyString(), Optional.of(end))).isEqualTo(new Verification.Whole(end));
     }
 
     @Test
@@ -168,7 +170,7 @@ final class ExportTest {
     }
 
     private static String stored(RunId run, List<SealedEvent> events) {
-        return String.join("\n", RunExport.asStored(run, events, ""));
+        return RunExport.json(run, "", RunList.UNREADABLE, events, List.of()).toPrettyString();
     }
 
     /// Returns the event with another person in it and a matching hash.

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,9 @@ final class WatchedChatsTest {
 
     @AutoClose
     private final FakeMattermost mattermost = new FakeMattermost();
+
+    @AutoClose
+    private final RecordingServer alertmanager = new RecordingServer();
 
     private final SystemClock clock = new SystemClock();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod"), 3, clock);
@@ -79,6 +83,8 @@ final class WatchedChatsTest {
                 "  alice: {slack: %s, discord: \"%s\", mattermost: %s, groups: [etcd-oncall, tonight]}"
                         .formatted(ALICE, DISCORD_ALICE, FakeMattermost.id("alice")),
                 "  bob: {slack: %s, groups: [etcd-oncall]}".formatted(BOB),
+                "  carol: {mattermost: %s}".formatted(FakeMattermost.id("carol")),
+                "alertmanager: {url: \"%s\"}".formatted(alertmanager.url()),
                 "chats:",
                 "  slack: {mode: socket, bot-token-file: slack-bot, app-token-file: slack-app, api-url: \"%s\"}"
                         .formatted(slack.apiUrl()),
@@ -124,6 +130,41 @@ final class WatchedChatsTest {
     }
 
     @Test
+    void an_alertmanager_that_hangs_holds_back_no_call_and_each_chat_has_a_button_for_ack()
+            throws InterruptedException {
+        alertmanager.hangs = true;
+        cluster.kill(2);
+        try (var _ = new Serving()) {
+            awaitInAllChats("prod is degraded");
+            var inSlack = inSlack("prod is degraded").getFirst();
+            var button = inSlack.toString().replaceFirst(".*\"(say:ack \\w+)\".*", "$1");
+            var _ = slack.person(BOB).clicks(SLACK_ROOM, inSlack.get("ts").getAsString(), button);
+            awaitInAllChats("bob has been on it");
+
+            cluster.kill(3);
+            awaitInAllChats("prod is without quorum");
+            var inDiscord = discord.messages(DISCORD_ROOM).stream()
+                    .filter(message -> message.toString().contains("prod is without quorum"))
+                    .findFirst()
+                    .orElseThrow();
+            var _ = discord.person(DISCORD_ALICE)
+                    .clicks(DISCORD_ROOM, inDiscord.path("id").asText(), button);
+            awaitInAllChats("alice takes over from bob");
+            mattermost.clicksReaction("carol");
+            awaitInAllChats("carol takes over from alice");
+            var _ = slack.person(BOB).writes(SLACK_ROOM, inSlack.get("ts").getAsString(), "ack prod");
+            awaitInAllChats("bob takes over from carol");
+
+            awaitInAllChats("I cannot page anybody");
+            alertmanager.hangs = false;
+            Await.until("the page", () -> alertmanager.bodies.toString().contains("\"owner\":\"bob\""));
+        }
+        assertThat(inSlack("I cannot page anybody")).hasSize(1);
+        assertThat(slack.violations()).isEmpty();
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    @Test
     void a_lost_quorum_is_called_and_ended_while_the_store_refuses_every_write() throws SQLException {
         try (var _ = new Serving();
                 var store = DriverManager.getConnection(
@@ -161,12 +202,17 @@ final class WatchedChatsTest {
                 awaitInAllChats("My own database is away too");
                 assertThat(inSlack("My own database is away too").toString())
                         .contains("prod is without quorum", "<@" + ALICE + ">")
-                        .doesNotContain("say:");
+                        .doesNotContain("say:", "`ack`");
+                Await.until("the page", () -> alertmanager.bodies.toString().contains("QuorateOutage"));
 
                 database.comeBack();
                 Await.until(
                         "the leader's own message, with its cure",
                         () -> !inSlack("say:").isEmpty());
+                var incident = inSlack("say:ack").toString().replaceFirst(".*\"say:ack (\\w+)\".*", "$1");
+                Await.until(
+                        "both calls in one incident",
+                        () -> record("show", incident).contains("2 times in all"));
             }
         }
         assertThat(cluster.acts()).isEmpty();
@@ -199,11 +245,15 @@ final class WatchedChatsTest {
                 .toList();
     }
 
-    private String record(String command) {
+    private String record(String... words) {
         var out = new ByteArrayOutputStream();
         var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
         var exit = new Cli(stream, stream)
-                .run("record", command, "--config", folder.file().toString());
+                .run(Stream.of(new String[] {"record"}, words, new String[] {
+                            "--config", folder.file().toString()
+                        })
+                        .flatMap(Stream::of)
+                        .toArray(String[]::new));
         var said = out.toString(StandardCharsets.UTF_8);
         assertThat(exit).as(said).isZero();
         return said;

@@ -93,7 +93,7 @@ class MemoryStage implements Stage {
     }
 
     private MemoryBot startBot() {
-        var store = new Store(disk, disk, disk, Disk.ENDLESS, Spool.NONE, memory.sightings());
+        var store = new Store(disk, disk, disk, Disk.ENDLESS, Spool.NONE, memory.sightings(), disk);
         var started = new MemoryBot(cluster, store, clock, isWatched, line -> {
             noteLine(line);
             room.add(line);

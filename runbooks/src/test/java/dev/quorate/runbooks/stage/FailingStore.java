@@ -1,7 +1,10 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Journal.JournalException;
@@ -17,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// A store on a disk on which one write fails, or that one and all after it.
-public final class FailingStore implements Journal, Outbox, Inbox {
+public final class FailingStore implements Journal, Outbox, Inbox, IncidentJournal {
     /// - `LOST`: it is not written
     /// - `WRITTEN`: it is written, and nobody knows: the answer to the sync did not come
     /// - `LOST_FOR_GOOD`: no later one is written either
@@ -121,6 +124,36 @@ public final class FailingStore implements Journal, Outbox, Inbox {
     @Override
     public List<RunId> open() {
         return store.journal().open();
+    }
+
+    @Override
+    public void append(IncidentEntry entry) {
+        write(() -> store.incidents().append(entry));
+    }
+
+    @Override
+    public List<IncidentEntry> entries(IncidentId incident) {
+        return store.incidents().entries(incident);
+    }
+
+    @Override
+    public List<IncidentId> all() {
+        return store.incidents().all();
+    }
+
+    @Override
+    public List<IncidentId> of(String cluster) {
+        return store.incidents().of(cluster);
+    }
+
+    @Override
+    public List<IncidentId> withPlan(RunId run) {
+        return store.incidents().withPlan(run);
+    }
+
+    @Override
+    public List<IncidentId> activeSince(Instant time) {
+        return store.incidents().activeSince(time);
     }
 
     @Override

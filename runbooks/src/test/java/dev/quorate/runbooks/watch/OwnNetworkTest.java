@@ -22,7 +22,7 @@ final class OwnNetworkTest {
     @Test
     void the_loss_of_the_bots_network_is_one_message() throws InterruptedException {
         bot.sites.forEach(site -> site.etcd().cutOff = true);
-        bot.seconds(300);
+        bot.seconds(200);
         assertThat(bot.message().text()).startsWith("I cannot reach a, b, c. That may be my own network.");
         bot.restarts();
         bot.seconds(60);

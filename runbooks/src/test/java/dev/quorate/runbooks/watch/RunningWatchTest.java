@@ -137,7 +137,7 @@ final class RunningWatchTest {
             cluster.kill(3);
             var call = awaitMessage("without quorum");
             assertThat(call.stage()).isEqualTo(Notice.Incident.Stage.BEGUN);
-            assertThat(call.report().buttons()).containsExactly("diagnose");
+            assertThat(call.report().buttons()).startsWith("diagnose").hasSize(2);
 
             hostsAnswer.countDown();
             assertThat(awaitMessage("on 10.0.1.3 is stopped").id()).isEqualTo(call.id());

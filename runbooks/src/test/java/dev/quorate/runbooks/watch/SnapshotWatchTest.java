@@ -13,13 +13,16 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.IncidentRecorder;
 import dev.quorate.core.watch.Notebook;
+import dev.quorate.core.watch.Paging;
 import dev.quorate.core.watch.PlannedEffects;
 import dev.quorate.core.watch.Quiets;
 import dev.quorate.core.watch.Surroundings;
@@ -110,7 +113,7 @@ final class SnapshotWatchTest {
         assertThat(told).singleElement().satisfies(one -> {
             assertThat(one.text()).contains("10.0.1.2 differed");
             assertThat(one.calls()).containsExactly("alice");
-            assertThat(one.report().buttons()).containsExactly("diagnose");
+            assertThat(one.report().buttons()).startsWith("diagnose").hasSize(2);
         });
 
         compared(false);
@@ -183,6 +186,8 @@ final class SnapshotWatchTest {
                         notebook,
                         people,
                         clock),
-                new Quiets(notebook, clock));
+                new Quiets(notebook, clock),
+                new IncidentRecorder(IncidentJournal.NONE, _ -> List.of(), clock),
+                Paging.OFF);
     }
 }

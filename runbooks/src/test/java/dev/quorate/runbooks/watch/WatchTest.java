@@ -36,10 +36,14 @@ final class WatchTest {
         var message = bot.message();
         Golden.matches("watch-wiped", message.text() + "\n");
         assertThat(message.calls()).containsExactly("alice", "bob");
-        assertThat(message.report().buttons()).singleElement().asString().startsWith("replace member 10.0.1.2");
+        assertThat(message.report().buttons())
+                .satisfiesExactly(
+                        cure -> assertThat(cure).startsWith("replace member 10.0.1.2"),
+                        ack -> assertThat(ack).startsWith("ack "));
 
+        var _ = bot.reply("alice", "ack");
         bot.passes(Duration.ofHours(1));
-        assertThat(bot.told()).hasSize(1);
+        assertThat(bot.messages()).hasSize(1);
         assertThat(bot.cluster().acts()).isEmpty();
     }
 
@@ -80,7 +84,7 @@ final class WatchTest {
         bot.runs(bot.message().report().buttons().getFirst().replaceFirst(" because.*", ""));
         assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.CHANGED);
         assertThat(bot.message().text()).contains("is running on prod");
-        assertThat(bot.message().report().buttons()).isEmpty();
+        assertThat(bot.message().report().buttons()).singleElement().asString().startsWith("ack ");
 
         bot.seconds(20);
         assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
@@ -132,7 +136,7 @@ final class WatchTest {
     void trouble_that_was_called_over_and_then_stays_calls_people_again() throws InterruptedException {
         flaps(1, 30);
         bot.cluster().kill(2);
-        bot.passes(Duration.ofMinutes(30));
+        bot.passes(Duration.ofMinutes(9));
 
         assertThat(bot.messages())
                 .extracting(Notice.Incident::stage)

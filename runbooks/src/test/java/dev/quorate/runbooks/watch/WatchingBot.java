@@ -8,6 +8,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
@@ -24,6 +25,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.watch.Paging;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
 /// A bot with one room, whose watch looks when the test lets time pass.
 final class WatchingBot implements AutoCloseable {
     private static final String ROOM = "console:ops";
+    private static final String AGAIN = "I call again";
     private static final Rule ONE_APPROVAL = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
     private static final Policy POLICY = new Policy(
             Map.of(Risk.CHANGING, ONE_APPROVAL, Risk.DESTRUCTIVE, ONE_APPROVAL, Risk.DISASTER, ONE_APPROVAL));
@@ -58,7 +61,8 @@ final class WatchingBot implements AutoCloseable {
 
     final FailingStore disk = new FailingStore(journal.store(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
     private final Store store = new Store(
-            disk, disk, disk, Disk.ENDLESS, Spool.NONE, journal.store().sightings());
+            disk, disk, disk, Disk.ENDLESS, Spool.NONE, journal.store().sightings(), disk);
+    final FakePager pager = new FakePager(clock);
     private final boolean speaks;
     private Engine engine;
     private int said;
@@ -88,7 +92,11 @@ final class WatchingBot implements AutoCloseable {
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
         var made = new Engine(
                 new Parts(clusters, Runbooks.all(), POLICY, people, store, clock),
-                new WatchSettings(onCall, true, WatchSettings.EVERY));
+                new WatchSettings(onCall, true, WatchSettings.EVERY),
+                new Paging(
+                        List.of(pager),
+                        Optional.of(new PageAddress("https://quorate.example.com")),
+                        Optional.of(pager)));
         made.connect(List.of(chat));
         made.recover();
         return made;
@@ -107,7 +115,13 @@ final class WatchingBot implements AutoCloseable {
     }
 
     void restarts() {
+        restartsAfter(() -> {});
+    }
+
+    /// `meanwhile` happens while no bot runs.
+    void restartsAfter(Runnable meanwhile) {
         engine.close();
+        meanwhile.run();
         engine = opened();
     }
 
@@ -139,6 +153,19 @@ final class WatchingBot implements AutoCloseable {
         return place;
     }
 
+    /// Says it in a thread, without a mention. Returns once it is dealt with.
+    void overhears(String who, String text) {
+        var incoming = new Incoming(
+                new People.Account("unix", who),
+                new Place(ROOM, "t" + ++said),
+                text,
+                Incoming.Manner.OVERHEARD,
+                Optional.of("msg/" + said));
+        var before = disk.writes();
+        engine.handle(incoming);
+        Await.until("the message to be kept, begun and done", () -> disk.writes() >= before + 3);
+    }
+
     void runs(String ask) throws InterruptedException {
         runsUntil(ask, RunState.DONE);
     }
@@ -146,7 +173,10 @@ final class WatchingBot implements AutoCloseable {
     void runsUntil(String ask, RunState state) throws InterruptedException {
         var card = ((Notice.CardShown) reply("alice", ask + " because it is time")).card();
         says("bob", "approve " + card.request().plan().digest().brief());
-        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == state, Await.DEADLINE);
+        chat.await(
+                notice ->
+                        notice instanceof Notice.RunChanged run && run.run().equals(card.run()) && run.state() == state,
+                Await.DEADLINE);
     }
 
     List<Notice.Incident> told() {
@@ -156,8 +186,17 @@ final class WatchingBot implements AutoCloseable {
                 .toList();
     }
 
-    /// The texts with which people were called.
+    /// The texts with which people were called for something new.
     List<String> calls() {
+        return mentions().stream().filter(text -> !text.contains(AGAIN)).toList();
+    }
+
+    /// The texts with which people were called again, because nobody had said `ack`.
+    List<String> reminders() {
+        return mentions().stream().filter(text -> text.contains(AGAIN)).toList();
+    }
+
+    private List<String> mentions() {
         return told().stream()
                 .filter(told -> told.stage() == Notice.Incident.Stage.BEGUN
                         && !told.calls().isEmpty())

@@ -30,6 +30,7 @@ final class Events implements Runnable {
 
     private final Rest rest;
     private final Posts posts;
+    private final Reactions reactions;
     private final Retry retry;
     private final Consumer<ConnectionState> state;
     private String connection = "";
@@ -39,6 +40,7 @@ final class Events implements Runnable {
     Events(Rest rest, Posts posts, Clock clock, Consumer<ConnectionState> state) {
         this.rest = rest;
         this.posts = posts;
+        reactions = new Reactions(rest, posts.handler());
         this.state = state;
         retry = new Retry("Mattermost", clock, state);
     }
@@ -99,6 +101,7 @@ final class Events implements Runnable {
         switch (event.path("event").asText()) {
             case "hello" -> connection = event.at("/data/connection_id").asText();
             case "posted" -> posts.posted(self, event.path("data"));
+            case "reaction_added" -> reactions.added(self, event.path("data"));
             default -> {}
         }
     }

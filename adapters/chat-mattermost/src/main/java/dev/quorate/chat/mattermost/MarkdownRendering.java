@@ -1,5 +1,6 @@
 package dev.quorate.chat.mattermost;
 
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.SheetRendering;
 import dev.quorate.core.layout.Budget;
@@ -95,13 +96,18 @@ final class MarkdownRendering extends SheetRendering<Message> {
         var markdown = text(sheet.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
         // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
         var link = sheet.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + markdown(to));
-        return new Rendered<>(new Message(markdown + link.orElse(""), sheet.calls()), sheet.file());
+        var acks = sheet.buttons().stream().filter(CommandButton::isAck).toList();
+        var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
+        var hint = ack.map(_ -> "\nA click on :" + Reactions.EMOJI + ": below says `ack`.");
+        return new Rendered<>(
+                new Message(markdown + hint.orElse("") + link.orElse(""), sheet.calls(), ack), sheet.file());
     }
 
     @Override
     public Optional<Message> joined(Message first, Message next) {
         return Optional.of(first.markdown() + "\n" + next.markdown())
                 .filter(both -> both.length() < LONGEST / 4 && first.calls().isEmpty())
+                .filter(_ -> first.ack().isEmpty() && next.ack().isEmpty())
                 .map(both -> new Message(both, next.calls()));
     }
 

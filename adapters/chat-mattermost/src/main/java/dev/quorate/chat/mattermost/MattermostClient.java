@@ -25,7 +25,13 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         return text.then(markdown -> {
             var body = draft(post.channel(), post.thread(), markdown);
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
-            return id(rest.send("POST", "posts", body));
+            var ack = post.message().ack();
+            ack.ifPresent(command -> body.withObjectProperty("props").put(Reactions.COMMAND, command));
+            var posted = rest.send("POST", "posts", body);
+            if (ack.isPresent() && posted instanceof Result.Done<JsonNode>(var made)) {
+                Reactions.offer(rest, made);
+            }
+            return id(posted);
         });
     }
 

@@ -1,6 +1,12 @@
 package dev.quorate.chat.mattermost;
 
 import java.util.List;
+import java.util.Optional;
 
 /// A post to send. `calls` are the ids of users to mention; their names can change, so they are looked up on sending.
-record Message(String markdown, List<String> calls) {}
+/// `ack` is the command that a reaction to the post says.
+record Message(String markdown, List<String> calls, Optional<String> ack) {
+    Message(String markdown, List<String> calls) {
+        this(markdown, calls, Optional.empty());
+    }
+}

@@ -114,7 +114,7 @@ final class Webhook {
             var taken = leader.alerts()
                     .take(
                             cluster,
-                            alerts.stream().filter(alert -> !isEcho(alert)).toList());
+                            alerts.stream().filter(alert -> !alert.isEcho()).toList());
             matched.add(taken.known());
             unmatched.add(taken.strangers());
             return reply(
@@ -125,11 +125,6 @@ final class Webhook {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
             return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");
         }
-    }
-
-    /// The rules that we ship only repeat what the bot has said.
-    private static boolean isEcho(Alert alert) {
-        return "quorate".equals(alert.labels().get("origin"));
     }
 
     private synchronized boolean isWithinRate() {

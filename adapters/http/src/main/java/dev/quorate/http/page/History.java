@@ -23,6 +23,9 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
     /// An outage of seconds must still be seen in an hour.
     private static final double NARROWEST = 0.008;
 
+    /// Readings that are further apart have a time without a bot between them.
+    private static final long LONGEST_GAP_SECONDS = 180;
+
     record Event(String at, String text) {}
 
     static History of(Past past, Instant now) {
@@ -81,16 +84,21 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
                 description);
     }
 
-    /// A reading holds until the next. Outages are drawn last, since they may be widened over their neighbors.
+    /// A reading holds until the next, unless no bot was looking in between.
+    /// Outages are drawn last, since they may be widened over their neighbors.
     private static List<Lanes.Bar> bars(List<Past.Point> points, Chart.Window window) {
         var up = new ArrayList<Lanes.Bar>();
         var down = new ArrayList<Lanes.Bar>();
         var from = 0;
         for (var to = 1; to <= points.size(); to++) {
             var first = points.get(from);
-            if (to == points.size() || !word(points.get(to)).equals(word(first))) {
+            var last = points.get(to - 1).second();
+            var isGap = to < points.size() && points.get(to).second() - last > LONGEST_GAP_SECONDS;
+            if (to == points.size() || isGap || !word(points.get(to)).equals(word(first))) {
                 var begin = window.share(first.second());
-                var end = to == points.size() ? 1 : window.share(points.get(to).second());
+                var end = to == points.size()
+                        ? 1
+                        : window.share(isGap ? last : points.get(to).second());
                 // The first stretch began before the history did.
                 var labels = from == 0
                         ? List.of(word(first))

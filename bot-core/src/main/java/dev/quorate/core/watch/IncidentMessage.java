@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// - `marks`: what people were called for. Those that have ended since have a prefix
 /// - `what`: its cause as last known, for when it is over
 /// - `shown`: stands for the text that the rooms have; empty until they have one
-record Incident(
+record IncidentMessage(
         Topic topic,
         String id,
         Instant began,
@@ -33,7 +33,7 @@ record Incident(
     private static final String ENDED = "ended/";
     private static final int FIXED_FIELDS = 8;
 
-    Incident {
+    IncidentMessage {
         marks = end(marks, _ -> ended.isPresent());
     }
 
@@ -47,8 +47,8 @@ record Incident(
         return !mark.startsWith(ENDED) && !mark.equals(LOST_QUORUM) && !mark.equals(Marks.ONLY_ALERTS);
     }
 
-    static Incident of(Topic topic, String id, Instant began, Set<String> marks, String what) {
-        return new Incident(topic, id, began, began, 1, Optional.empty(), marks, what, "");
+    static IncidentMessage of(Topic topic, String id, Instant began, Set<String> marks, String what) {
+        return new IncidentMessage(topic, id, began, began, 1, Optional.empty(), marks, what, "");
     }
 
     boolean isOpen() {
@@ -72,29 +72,34 @@ record Incident(
     }
 
     /// Notes which marks have ended, and forgets those that ended long ago.
-    Incident ending(Predicate<String> isOver, Predicate<String> isLongGone) {
+    IncidentMessage ending(Predicate<String> isOver, Predicate<String> isLongGone) {
         var left = marks.stream()
                 .filter(mark -> !mark.startsWith(ENDED) || !isLongGone.test(mark.substring(ENDED.length())))
                 .collect(Collectors.toSet());
-        return new Incident(topic, id, began, returned, times, ended, end(left, isOver), what, shown);
+        return new IncidentMessage(topic, id, began, returned, times, ended, end(left, isOver), what, shown);
     }
 
-    Incident back(Instant at) {
-        return new Incident(topic, id, began, at, times + 1, Optional.empty(), marks, what, shown);
+    IncidentMessage back(Instant at) {
+        return new IncidentMessage(topic, id, began, at, times + 1, Optional.empty(), marks, what, shown);
     }
 
-    Incident over(Instant at) {
-        return new Incident(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
+    IncidentMessage over(Instant at) {
+        return new IncidentMessage(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
     }
 
-    Incident showing(String text, String cause) {
-        return new Incident(topic, id, began, returned, times, ended, marks, cause, text);
+    /// The same trouble in a new message, which no room has yet.
+    IncidentMessage repeatedAs(String newId) {
+        return new IncidentMessage(topic, newId, began, returned, times, ended, marks, what, "");
     }
 
-    Incident withMark(String mark) {
+    IncidentMessage showing(String text, String cause) {
+        return new IncidentMessage(topic, id, began, returned, times, ended, marks, cause, text);
+    }
+
+    IncidentMessage withMark(String mark) {
         var more = new HashSet<>(marks);
         more.add(mark);
-        return new Incident(topic, id, began, returned, times, ended, more, what, shown);
+        return new IncidentMessage(topic, id, began, returned, times, ended, more, what, shown);
     }
 
     List<String> row() {
@@ -110,8 +115,8 @@ record Incident(
         return Stream.concat(fixed, marks.stream().sorted()).toList();
     }
 
-    static Incident of(List<String> row) {
-        return new Incident(
+    static IncidentMessage of(List<String> row) {
+        return new IncidentMessage(
                 new Topic(row.get(0)),
                 row.get(1),
                 Instant.parse(row.get(2)),

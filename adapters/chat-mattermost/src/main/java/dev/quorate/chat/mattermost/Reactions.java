@@ -1,0 +1,58 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.Result;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The button for `ack`. Mattermost sends the click on a real button unsigned, but a reaction arrives over the bot's
+/// own WebSocket, like a post.
+record Reactions(Rest rest, MessageHandler handler) {
+    static final String EMOJI = "eyes";
+
+    /// The property of a post that holds the command.
+    static final String COMMAND = "quorate_ack";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reactions.class);
+
+    /// Reacts to our own post, so that people only have to click. If that fails, they can still add the reaction.
+    static void offer(Rest rest, JsonNode post) {
+        var reaction = Rest.JSON
+                .createObjectNode()
+                .put("user_id", post.path("user_id").asText())
+                .put("post_id", post.path("id").asText())
+                .put("emoji_name", EMOJI);
+        if (rest.send("POST", "reactions", reaction) instanceof Result.Refused<JsonNode> no) {
+            LOG.warn("Mattermost refuses the reaction that stands for `ack`: {}", no.error());
+        }
+    }
+
+    /// Anybody can give a post of their own the property, so only ours count.
+    void added(JsonNode self, JsonNode data) {
+        var reaction = Rest.parsed(data.path("reaction").asText());
+        var user = reaction.path("user_id").asText();
+        var id = reaction.path("post_id").asText();
+        if (reaction.path("emoji_name").asText().equals(EMOJI)
+                && !user.equals(self.path("id").asText())
+                && id.matches("\\w+")
+                && rest.get("posts/" + id) instanceof Result.Done<JsonNode>(var post)
+                && post.path("user_id").equals(self.path("id"))
+                && post.path("props").has(COMMAND)) {
+            handler.handle(new Incoming(
+                    new People.Account(MattermostDialect.CHAT, user),
+                    MattermostDialect.place(
+                            post.path("channel_id").asText(),
+                            user,
+                            id,
+                            post.path("root_id").asText()),
+                    post.path("props").path(COMMAND).asText(),
+                    Incoming.Manner.ADDRESSED,
+                    Optional.of("click/" + id + "/" + user + "/"
+                            + reaction.path("create_at").asLong())));
+        }
+    }
+}

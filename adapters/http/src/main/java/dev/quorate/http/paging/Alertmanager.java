@@ -1,0 +1,89 @@
+package dev.quorate.http.paging;
+
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorate.core.port.Pager;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// One Alertmanager, through version 2 of its API.
+public final class Alertmanager implements Pager {
+    private static final String PATH = "/api/v2/alerts";
+
+    /// Such a request stays below the megabyte that a proxy commonly takes.
+    private static final int MOST_IN_ONE_REQUEST = 100;
+
+    /// Half a surrogate pair in a host's text is no UTF-8.
+    private final JsonMapper json =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    private final WebClient client;
+    private final URI url;
+    private final Optional<Secret> authorization;
+    private final Map<String, String> labels;
+
+    /// - `base`: with or without the path of the API
+    /// - `authorization`: the value of that header
+    /// - `labels`: added to each alert
+    public Alertmanager(WebClient client, URI base, Optional<Secret> authorization, Map<String, String> labels) {
+        this.client = client;
+        url = URI.create(base.toString().replaceFirst("(/api/v2(/alerts)?)?/*$", "") + PATH);
+        this.authorization = authorization;
+        this.labels = Map.copyOf(labels);
+    }
+
+    public String server() {
+        return WebClient.server(url);
+    }
+
+    @Override
+    public void send(List<Alert> alerts) throws IOException, InterruptedException {
+        var from = 0;
+        do {
+            var to = Math.min(alerts.size(), from + MOST_IN_ONE_REQUEST);
+            post(body(alerts.subList(from, to)));
+            from = to;
+        } while (from < alerts.size());
+    }
+
+    private void post(String body) throws IOException, InterruptedException {
+        var login = authorization.isEmpty()
+                ? Optional.<String>empty()
+                : Optional.of(authorization.get().read());
+        // Java's own complaint would quote the secret.
+        if (login.filter(value -> !value.matches("[ -~]+")).isPresent()) {
+            throw new IOException("the token for " + server() + " is not one line of ASCII");
+        }
+        var answer = client.send(url, request -> {
+            login.ifPresent(value -> request.header("Authorization", value));
+            return request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body));
+        });
+        // A proxy's login page, or another program, says 200 too.
+        if (answer.headers()
+                .firstValue("Content-Type")
+                .filter(type -> type.toLowerCase(Locale.ROOT).contains("html"))
+                .isPresent()) {
+            throw new IOException(server() + " answers with a web page, not as Alertmanager's API");
+        }
+    }
+
+    private String body(List<Alert> alerts) throws IOException {
+        var all = json.createArrayNode();
+        for (var alert : alerts) {
+            var node = all.addObject()
+                    .put("startsAt", alert.startsAt().toString())
+                    .put("endsAt", alert.endsAt().toString());
+            var named = node.putObject("labels");
+            labels.forEach(named::put);
+            alert.labels().forEach(named::put);
+            alert.annotations().forEach(node.putObject("annotations")::put);
+            alert.link().ifPresent(link -> node.put("generatorURL", link));
+        }
+        return json.writeValueAsString(all);
+    }
+}

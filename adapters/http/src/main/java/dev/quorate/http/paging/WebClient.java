@@ -1,0 +1,107 @@
+package dev.quorate.http.paging;
+
+import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.Network;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Sends one request at a time, each within a deadline for the whole exchange. It follows no redirect, and keeps
+/// nothing of an answer's body. A failure names only the server, since a URL's path may be a secret.
+public final class WebClient implements AutoCloseable {
+    public static final Duration DEADLINE = Duration.ofSeconds(5);
+
+    private final Network network;
+    private final Duration deadline;
+    private final HttpClient client;
+
+    public WebClient(Network network, Duration deadline) {
+        this.network = network;
+        this.deadline = deadline;
+        client = network.client()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .build();
+    }
+
+    static String server(URI url) {
+        return url.getScheme() + "://" + url.getRawAuthority();
+    }
+
+    /// Returns an answer with a status of 2xx, or throws.
+    HttpResponse<Void> send(URI url, UnaryOperator<HttpRequest.Builder> request)
+            throws IOException, InterruptedException {
+        var answer =
+                client.sendAsync(request.apply(network.request(url)).build(), HttpResponse.BodyHandlers.discarding());
+        try {
+            var response = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() / 100 != 2) {
+                throw new IOException(named(url) + " answers HTTP " + response.statusCode() + meaning(response));
+            }
+            return response;
+        } catch (TimeoutException e) {
+            throw new IOException(named(url) + " gives no answer within " + deadline.toSeconds() + " s", e);
+        } catch (ExecutionException e) {
+            throw failure(url, Objects.requireNonNullElse(e.getCause(), e));
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    /// Opens a connection, and sends nothing over it.
+    void tryOut(URI url) throws IOException {
+        try {
+            network.tryOut(url, deadline);
+        } catch (Blocked e) {
+            throw e;
+        } catch (IOException e) {
+            throw failure(url, e);
+        }
+    }
+
+    private String named(URI url) {
+        return server(url)
+                + network.proxyFor(url).map(proxy -> " (through " + proxy + ")").orElse("");
+    }
+
+    private static String meaning(HttpResponse<Void> response) {
+        return switch (response.statusCode()) {
+            case 301, 302, 303, 307, 308 -> ", a redirect, which I do not follow";
+            case 401, 403 -> ", so it wants another login";
+            case 404, 405 -> ", so the URL's path is wrong";
+            default -> "";
+        };
+    }
+
+    private IOException failure(URI url, Throwable cause) {
+        var causes =
+                Stream.iterate(cause, Objects::nonNull, Throwable::getCause).toList();
+        String what;
+        if (causes.stream().anyMatch(UnresolvedAddressException.class::isInstance)) {
+            what = " has no address in DNS";
+        } else if (cause instanceof ConnectException) {
+            what = " takes no connection";
+        } else {
+            what = " fails: "
+                    + Objects.requireNonNullElse(
+                            cause.getMessage(), cause.getClass().getSimpleName());
+        }
+        return new IOException(named(url) + what, cause);
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

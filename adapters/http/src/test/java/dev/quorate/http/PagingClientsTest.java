@@ -1,0 +1,146 @@
+package dev.quorate.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Pager;
+import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.HeartbeatUrl;
+import dev.quorate.http.paging.WebClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The requests to Alertmanager and to a dead man's switch, and what people read when they fail.
+final class PagingClientsTest {
+    private static final Pager.Alert ALERT = new Pager.Alert(
+            Map.of("alertname", "QuorateOutage"),
+            Map.of("cause", "\"a\"\n\ud800"),
+            Optional.of("https://quorate.example.com/"),
+            Instant.parse("2026-11-22T02:00:00Z"),
+            Instant.parse("2026-11-22T03:00:00Z"));
+
+    private record Request(String line, String authorization, String body) {}
+
+    private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final String base = "http://127.0.0.1:" + server.getAddress().getPort();
+    private volatile HttpHandler answer = call -> ends(call, 200);
+
+    @AutoClose
+    private final WebClient client = new WebClient(Network.ofJava(), Duration.ofSeconds(30));
+
+    PagingClientsTest() throws IOException {
+        server.createContext("/", call -> {
+            requests.add(new Request(
+                    call.getRequestMethod() + " " + call.getRequestURI(),
+                    String.valueOf(call.getRequestHeaders().getFirst("Authorization")),
+                    new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+            answer.handle(call);
+        });
+        server.start();
+    }
+
+    private static void ends(HttpExchange call, int status) throws IOException {
+        try (call) {
+            call.sendResponseHeaders(status, -1);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        server.stop(0);
+    }
+
+    private Alertmanager at(String path, String login) {
+        return new Alertmanager(client, URI.create(base + path), Optional.of(() -> login), Map.of("team", "db"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',''", "/,''", "/api/v2/alerts,''", "/alertmanager/,/alertmanager"})
+    void an_alert_is_posted_with_the_login_and_the_configured_labels(String path, String prefix) throws Exception {
+        at(path, "Bearer abc").send(List.of(ALERT));
+
+        assertThat(requests).extracting(Request::line).containsExactly("POST " + prefix + "/api/v2/alerts");
+        assertThat(requests.getFirst().authorization()).isEqualTo("Bearer abc");
+        var json = new ObjectMapper();
+        assertThat(json.readTree(requests.getFirst().body())).isEqualTo(json.readTree("""
+            [{"labels": {"alertname": "QuorateOutage", "team": "db"}, "annotations": {"cause": "\\"a\\"\\n\\ud800"},
+              "startsAt": "2026-11-22T02:00:00Z", "endsAt": "2026-11-22T03:00:00Z",
+              "generatorURL": "https://quorate.example.com/"}]
+            """));
+    }
+
+    @Test
+    void no_alert_is_one_request_and_many_are_split() throws Exception {
+        at("", "Bearer abc").send(List.of());
+        at("", "Bearer abc").send(Collections.nCopies(201, ALERT));
+        assertThat(requests)
+                .extracting(
+                        request -> new ObjectMapper().readTree(request.body()).size())
+                .containsExactly(0, 100, 100, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"302,a redirect", "401,another login", "404,path is wrong", "503,HTTP 503", "200,a web page"})
+    void an_answer_that_is_not_alertmanagers_yes_is_a_failure(int status, String words) {
+        answer = call -> {
+            call.getResponseHeaders().add("Location", base + "/login");
+            call.getResponseHeaders().add("Content-Type", "text/html");
+            ends(call, status);
+        };
+        assertThatThrownBy(() -> at("", "Bearer abc").send(List.of(ALERT))).hasMessageContainingAll(base, words);
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void an_answer_that_begins_and_never_ends_meets_the_deadline() {
+        answer = call -> {
+            call.sendResponseHeaders(200, 0);
+            call.getResponseBody().flush();
+        };
+        try (var hasty = new WebClient(Network.ofJava(), Duration.ofSeconds(1))) {
+            var alertmanager = new Alertmanager(hasty, URI.create(base), Optional.empty(), Map.of());
+            assertThatThrownBy(() -> alertmanager.send(List.of())).hasMessage(base + " gives no answer within 1 s");
+        }
+    }
+
+    @Test
+    void no_failure_repeats_a_secret() {
+        assertThatThrownBy(() -> at("", "Bearer s3cret\nmore").send(List.of()))
+                .isInstanceOf(IOException.class)
+                .hasMessageNotContaining("s3cret");
+        var heartbeat = new HeartbeatUrl(client, () -> base + "/s3cret", Duration.ofMinutes(1));
+        answer = call -> ends(call, 404);
+        assertThatThrownBy(heartbeat::feed).hasMessageContaining("404").hasMessageNotContaining("s3cret");
+        server.stop(0);
+        assertThatThrownBy(heartbeat::feed).hasMessage(base + " takes no connection");
+    }
+
+    @Test
+    void trying_the_heartbeat_out_sends_none() throws Exception {
+        var heartbeat = new HeartbeatUrl(client, () -> base + "/ping?id=7", Duration.ofMinutes(1));
+        assertThat(heartbeat.tryOut()).isEqualTo(base);
+        heartbeat.feed();
+        assertThat(requests).extracting(Request::line).containsExactly("GET /ping?id=7");
+    }
+}

@@ -1,0 +1,119 @@
+package dev.quorate.journal;
+
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jdbi.v3.core.Jdbi;
+
+/// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
+/// the id tells them apart, because the hashes cover it.
+final class IncidentTables implements IncidentJournal {
+    /// A condition on the table `run`, as `r`.
+    static final String IS_INCIDENT = "r.id like '" + IncidentId.PREFIX + "%'";
+
+    private final StrictJson<IncidentEvent> json = new StrictJson<>(IncidentEvent.class, "the event");
+    private final Jdbi database;
+    private final RunTables rows;
+    private final DatabaseAccess guard;
+    private final Consumer<Checkpoint> onWritten;
+
+    /// `onWritten` gets the record's end after each event.
+    IncidentTables(Jdbi database, RunTables rows, DatabaseAccess guard, Consumer<Checkpoint> onWritten) {
+        this.onWritten = onWritten;
+        this.database = database;
+        this.rows = rows;
+        this.guard = guard;
+    }
+
+    @Override
+    public void append(IncidentEntry entry) {
+        var id = new RunId(entry.incident().value());
+        var where = EventCodec.where(id, entry.sequence());
+        if ((entry.sequence() == 1) != (entry.event() instanceof IncidentEvent.Opened)) {
+            throw new JournalException(where + " cannot be written: an incident begins with its only opening");
+        }
+        var body = json.write(where, entry.event());
+        var end = guard.written(() -> database.inTransaction(transaction -> {
+            RunTables.refuseUnlessNext(transaction, id, entry.sequence());
+            if (entry.event() instanceof IncidentEvent.Opened opened) {
+                RunTables.insertRun(transaction, id, opened.cluster(), new Place("", ""), "");
+            }
+            return rows.insertSealed(
+                    transaction, id, entry.sequence(), entry.at(), entry.event().getClass(), body);
+        }));
+        onWritten.accept(end);
+    }
+
+    @Override
+    public List<IncidentEntry> entries(IncidentId incident) {
+        var id = new RunId(incident.value());
+        return guard.asked(() -> {
+            var stored = rows.stored(id);
+            var entries = new ArrayList<IncidentEntry>();
+            for (var row : stored) {
+                var event =
+                        row.event(entries.size() + 1, body -> json.read(EventCodec.where(id, row.sequence()), body));
+                entries.add(new IncidentEntry(incident, row.sequence(), row.time(), event));
+            }
+            rows.refuseForged(id, stored);
+            if (entries.isEmpty()
+                    ? isListed(incident)
+                    : !(entries.getFirst().event() instanceof IncidentEvent.Opened)) {
+                throw new JournalException(incident + " cannot be believed: its opening is missing");
+            }
+            return List.copyOf(entries);
+        });
+    }
+
+    private boolean isListed(IncidentId incident) {
+        return !query("and r.id = :id", Map.of("id", incident.value())).isEmpty();
+    }
+
+    @Override
+    public List<IncidentId> all() {
+        return guard.asked(() -> query("order by r.number desc", Map.of()));
+    }
+
+    @Override
+    public List<IncidentId> of(String cluster) {
+        return guard.asked(() -> query("and r.cluster = :cluster order by r.number desc", Map.of("cluster", cluster)));
+    }
+
+    @Override
+    public List<IncidentId> withPlan(RunId run) {
+        return guard.asked(() -> query("""
+            and r.cluster = (select cluster from run where id = :run) and exists (
+                select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
+            order by r.number\
+            """, Map.of("run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
+    }
+
+    /// Times are compared as text, which is right to the second.
+    @Override
+    public List<IncidentId> activeSince(Instant time) {
+        return guard.asked(() -> query("""
+            and exists (select 1 from run_event e where e.run_id = r.id and (e.kind <> 'ended' or e.at > :time)
+                and e.sequence = (select max(sequence) from run_event where run_id = r.id))
+            order by r.number\
+            """, Map.of("time", time.toString())));
+    }
+
+    private List<IncidentId> query(String rest, Map<String, String> values) {
+        return database.withHandle(
+                handle -> handle.createQuery("select r.id from run r where " + IS_INCIDENT + " " + rest)
+                        .bindMap(values)
+                        .mapTo(String.class)
+                        .map(IncidentId::new)
+                        .list());
+    }
+}

@@ -1,0 +1,30 @@
+package dev.quorate.core.command;
+
+import dev.quorate.core.cluster.ClusterName;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Reads what follows `ack`: nothing, a cluster, an incident's id, or words such as `on it`.
+final class AckWords {
+    private static final Pattern ON_IT = Pattern.compile("(?i) ?(?:im |i am )?(?:on (?:it|this)|looking(?: (?:into|at)"
+            + " (?:it|this))?|checking|investigating|thanks)");
+
+    private AckWords() {}
+
+    static ParsedCommand parse(Words rest) {
+        if (ON_IT.matcher(rest.line()).matches()) {
+            return new ParsedCommand.Ack(Optional.empty(), Optional.empty(), rest.reason());
+        }
+        return rest.words().size() > 1
+                ? ParsedCommand.NotUnderstood.of(
+                                "A note goes after `because`.",
+                                "To take the incident, say `ack`, or `ack because ...`.",
+                                List.of("ack"))
+                        .asCommand(false)
+                : new ParsedCommand.Ack(
+                        rest.cluster().map(ClusterName::new),
+                        rest.words().stream().findFirst(),
+                        rest.reason());
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.watch.Watch;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `ack`: somebody takes an incident. It changes no cluster, so one listed person is enough.
+record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch watch) {
+    private static final int MOST_OFFERED = 5;
+
+    void answer(Incoming incoming, ParsedCommand.Ack ack) {
+        var meant = meant(incoming, ack);
+        // People also say `ack` to each other.
+        if (incoming.manner() == Incoming.Manner.OVERHEARD
+                && (meant.isEmpty() || (ack.isBare() && meant.stream().noneMatch(Acknowledgements::waitsForAck)))) {
+            return;
+        }
+        var person = people.whois(incoming.account());
+        if (person.isEmpty()) {
+            notifier.refuse(incoming, UnknownAccounts.refusal(incoming.account()));
+        } else if (ack.cluster().isPresent() && rooms.find(incoming, ack.cluster()) instanceof Rooms.No(var refusal)) {
+            notifier.refuse(incoming, refusal);
+        } else if (meant.stream().map(one -> one.opened().cluster()).distinct().count() > 1) {
+            askWhich(incoming, meant);
+        } else {
+            take(incoming, person.get().name(), ack, meant);
+        }
+    }
+
+    /// Of the open incidents that fit, those that wait for an `ack` are meant, if there are any.
+    private List<Incident> meant(Incoming incoming, ParsedCommand.Ack ack) {
+        var open = watch.incidents().recent().stream()
+                .filter(incident -> incident.isOpen() && rooms.shows(incoming, incident))
+                .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
+                .filter(incident ->
+                        ack.word().stream().allMatch(word -> incident.id().isMeantBy(word) || isAbout(incident, word)))
+                .toList();
+        var waiting = open.stream().filter(Acknowledgements::waitsForAck).toList();
+        return waiting.isEmpty() ? open : waiting;
+    }
+
+    private static boolean isAbout(Incident incident, String cluster) {
+        return incident.opened().cluster().equalsIgnoreCase(cluster);
+    }
+
+    private static boolean waitsForAck(Incident incident) {
+        return !incident.calls().isEmpty() && !incident.isTaken();
+    }
+
+    private void askWhich(Incoming incoming, List<Incident> several) {
+        var offered = several.reversed().stream().limit(MOST_OFFERED).toList();
+        var lines = offered.stream()
+                .map(incident -> "Say `" + command(incident) + "` for: " + headline(incident))
+                .collect(Collectors.joining("\n"));
+        notifier.offer(
+                incoming.place(),
+                new Notice.Refused(new Refusal("I did nothing.", "Incidents are open on several clusters.", lines)),
+                CommandButton.each(
+                        offered.stream().map(Acknowledgements::command).toList()));
+    }
+
+    private static String command(Incident incident) {
+        return "ack " + incident.id().brief();
+    }
+
+    private static String headline(Incident incident) {
+        return incident.diagnosis().map(IncidentEvent.Diagnosed::headline).orElseGet(incident::title);
+    }
+
+    private void take(Incoming incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
+        var event = new IncidentEvent.Acknowledged(
+                person, incoming.account().toString(), ack.note().orElse(""));
+        if (event.note().isEmpty() && !meant.isEmpty() && meant.stream().allMatch(one -> isTakenBy(person, one))) {
+            notifier.tell(incoming.place(), new Notice.Answered("You are on it already.", Notice.Audience.ASKER));
+            return;
+        }
+        var taken = meant.stream()
+                .filter(before -> watch.incidents().add(before.id(), event).isPresent())
+                .toList();
+        if (taken.isEmpty()) {
+            notifier.refuse(incoming, nothingOpen(ack.word()));
+            return;
+        }
+        watch.incidents().store();
+        var text = taken.stream().map(before -> sentence(person, before)).collect(Collectors.joining("\n"))
+                + "\nI call again only if it gets worse."
+                + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
+        notifier.tell(incoming.place(), new Notice.Answered(text));
+        var opened = taken.getFirst().opened();
+        var cluster =
+                Optional.of(opened.cluster()).filter(name -> !name.isEmpty()).map(ClusterName::new);
+        cluster.flatMap(rooms::queue).stream()
+                .flatMap(queue -> queue.cluster().inventory().rooms().stream())
+                .filter(room -> !room.equals(incoming.place().room()))
+                .forEach(room -> notifier.tell(new Place(room, ""), new Notice.Answered(text)));
+        cluster.ifPresent(watch::lookSoon);
+    }
+
+    private static boolean isTakenBy(String person, Incident incident) {
+        return incident.isTaken() && ownerOf(incident).anyMatch(person::equals);
+    }
+
+    private static Stream<String> ownerOf(Incident incident) {
+        return incident.owner().map(ack -> ack.event().person()).stream();
+    }
+
+    private static String sentence(String person, Incident before) {
+        return person
+                + ownerOf(before)
+                        .filter(owner -> !owner.equals(person))
+                        .map(owner -> " takes over from " + owner + ": ")
+                        .findFirst()
+                        .orElse(" is on it: ")
+                + headline(before);
+    }
+
+    private static Refusal nothingOpen(Optional<String> word) {
+        return new Refusal(
+                "I did nothing.",
+                word.map(name -> "No incident is open for `" + name + "` here.").orElse("No incident is open here."),
+                "Say `history` for the last incidents, or `diagnose` to see how the cluster is.");
+    }
+}

@@ -1,0 +1,48 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.notice.HistoryText;
+import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Incoming;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the incidents of the record that a room may see.
+record IncidentLookup(IncidentJournal journal, Rooms rooms, Ledger ledger) {
+
+    /// The newest of a cluster, with those in which the bot lost sight of the room's clusters.
+    List<IncidentSummary> newest(Incoming incoming, ClusterName cluster) {
+        return Stream.of(cluster.value(), "")
+                .flatMap(name -> journal.of(name).stream().limit(HistoryText.MOST_INCIDENTS))
+                .map(this::read)
+                .filter(incident -> rooms.shows(incoming, incident))
+                .sorted(Comparator.comparing(
+                                (Incident incident) -> incident.opened().since())
+                        .reversed())
+                .limit(HistoryText.MOST_INCIDENTS)
+                .map(incident -> new IncidentSummary(incident, List.of()))
+                .toList();
+    }
+
+    Optional<IncidentSummary> named(Incoming incoming, String word) {
+        return journal.all().stream()
+                .filter(id -> id.isMeantBy(word))
+                .map(this::read)
+                .filter(incident -> rooms.shows(incoming, incident))
+                .findFirst()
+                .map(incident -> new IncidentSummary(
+                        incident,
+                        incident.plans().stream()
+                                .map(plan -> ledger.progress(plan.run()))
+                                .toList()));
+    }
+
+    private Incident read(IncidentId id) {
+        return new Incident(journal.entries(id));
+    }
+}

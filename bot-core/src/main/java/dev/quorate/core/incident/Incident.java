@@ -1,0 +1,168 @@
+package dev.quorate.core.incident;
+
+import dev.quorate.core.incident.IncidentEvent.Acknowledged;
+import dev.quorate.core.incident.IncidentEvent.Called;
+import dev.quorate.core.incident.IncidentEvent.Diagnosed;
+import dev.quorate.core.incident.IncidentEvent.Ended;
+import dev.quorate.core.incident.IncidentEvent.Opened;
+import dev.quorate.core.incident.IncidentEvent.PlanAsked;
+import dev.quorate.core.incident.IncidentEvent.Reminded;
+import dev.quorate.core.incident.IncidentEvent.Returned;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One incident, as its events tell it. `entries` has all of them, and begins with `Opened`.
+public record Incident(List<IncidentEntry> entries) {
+
+    /// From a call to its first reminder. Each further one waits twice as long, so that a weekend fills no room.
+    public static final Duration REMINDER = Duration.ofMinutes(5);
+
+    /// An event of a known kind, with the time at which it was recorded.
+    public record Timed<E>(Instant at, E event) {}
+
+    public Incident {
+        entries = List.copyOf(entries);
+        if (entries.isEmpty() || !(entries.getFirst().event() instanceof Opened)) {
+            throw new IllegalArgumentException("an incident begins with its opening");
+        }
+    }
+
+    public static Incident of(IncidentId id, Instant at, Opened opened) {
+        return new Incident(List.of(new IncidentEntry(id, 1, at, opened)));
+    }
+
+    public Incident with(Instant at, IncidentEvent event) {
+        var next = new IncidentEntry(id(), entries.size() + 1L, at, event);
+        return new Incident(Stream.concat(entries.stream(), Stream.of(next)).toList());
+    }
+
+    public IncidentId id() {
+        return entries.getFirst().incident();
+    }
+
+    public Opened opened() {
+        return (Opened) entries.getFirst().event();
+    }
+
+    /// Empty while it lasts. Only `Returned` follows an end.
+    public Optional<Ended> end() {
+        return entries.getLast().event() instanceof Ended ended ? Optional.of(ended) : Optional.empty();
+    }
+
+    public boolean isOpen() {
+        return end().isEmpty();
+    }
+
+    /// When its last event was recorded.
+    public Instant updated() {
+        return entries.getLast().at();
+    }
+
+    public Optional<Diagnosed> diagnosis() {
+        return last(Diagnosed.class).map(Timed::event);
+    }
+
+    /// The cause as it was last known.
+    public Optional<String> cause() {
+        return named(all(Diagnosed.class).reversed()).findFirst();
+    }
+
+    /// Each cause that was named, the earliest first.
+    public List<String> causes() {
+        return named(all(Diagnosed.class)).distinct().toList();
+    }
+
+    private static Stream<String> named(List<Timed<Diagnosed>> diagnoses) {
+        return diagnoses.stream().map(one -> one.event().cause()).filter(cause -> !cause.isEmpty());
+    }
+
+    /// How things stood at the most urgent call, or else at the beginning.
+    public String title() {
+        var title = Optional.<String>empty();
+        var headline = Optional.<String>empty();
+        var worst = Urgency.NONE;
+        for (var entry : entries) {
+            if (entry.event() instanceof Diagnosed diagnosed) {
+                headline = Optional.of(diagnosed.headline());
+                title = title.isPresent() ? title : headline;
+            } else if (entry.event() instanceof Called call && call.urgency().compareTo(worst) > 0) {
+                worst = call.urgency();
+                title = headline;
+            }
+        }
+        return title.orElse(opened().topic());
+    }
+
+    /// Whoever said `ack` last.
+    public Optional<Timed<Acknowledged>> owner() {
+        return last(Acknowledged.class);
+    }
+
+    /// An `ack` holds for the calls before it. Who has taken a member that is down may have left it for the morning,
+    /// and has not taken the lost quorum that follows.
+    public boolean isTaken() {
+        return !all(after(Called.class), Acknowledged.class).isEmpty();
+    }
+
+    /// The calls since it began, or since it last returned.
+    public List<Timed<Called>> calls() {
+        return all(after(Returned.class), Called.class);
+    }
+
+    /// Whether people were called with this message of the watch.
+    public boolean hasCalledWith(String message) {
+        return all(Called.class).stream()
+                        .anyMatch(call -> call.event().message().equals(message))
+                || all(Reminded.class).stream()
+                        .anyMatch(call -> call.event().message().equals(message));
+    }
+
+    /// The reminders of the last call.
+    public List<Timed<Reminded>> reminders() {
+        return calls().isEmpty() ? List.of() : all(after(Called.class), Reminded.class);
+    }
+
+    /// Whether people must be called again for a fault that is now this urgent.
+    public boolean isReminderDue(Urgency urgency, Instant now) {
+        var calls = calls();
+        var reminders = reminders();
+        if (!isOpen() || calls.isEmpty() || isTaken() || reminders.size() >= urgency.reminders()) {
+            return false;
+        }
+        var last =
+                reminders.isEmpty() ? calls.getLast().at() : reminders.getLast().at();
+        return !now.isBefore(last.plus(REMINDER.multipliedBy(1L << reminders.size())));
+    }
+
+    public List<PlanAsked> plans() {
+        return all(PlanAsked.class).stream().map(Timed::event).toList();
+    }
+
+    /// All events of one kind, the earliest first.
+    public <E extends IncidentEvent> List<Timed<E>> all(Class<E> kind) {
+        return all(entries, kind);
+    }
+
+    private <E extends IncidentEvent> Optional<Timed<E>> last(Class<E> kind) {
+        return all(kind).reversed().stream().findFirst();
+    }
+
+    /// The entries after the last one of this kind; all if there is none.
+    private List<IncidentEntry> after(Class<? extends IncidentEvent> kind) {
+        var from = entries.size();
+        while (from > 0 && !kind.isInstance(entries.get(from - 1).event())) {
+            from--;
+        }
+        return entries.subList(from, entries.size());
+    }
+
+    private static <E> List<Timed<E>> all(List<IncidentEntry> among, Class<E> kind) {
+        return among.stream()
+                .filter(entry -> kind.isInstance(entry.event()))
+                .map(entry -> new Timed<>(entry.at(), kind.cast(entry.event())))
+                .toList();
+    }
+}

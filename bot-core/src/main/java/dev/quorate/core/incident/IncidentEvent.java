@@ -1,0 +1,50 @@
+package dev.quorate.core.incident;
+
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.List;
+
+/// An event of one incident. The store keeps these as they are, so a record here never changes its components.
+public sealed interface IncidentEvent {
+
+    /// - `cluster`: empty if the bot has lost sight of several clusters at once; `rooms` then has one room
+    /// - `topic`: what the watch's messages are about, such as `members` or `space`
+    /// - `since`: when the fault was first seen
+    record Opened(String cluster, String topic, List<String> rooms, Instant since) implements IncidentEvent {
+        public Opened {
+            rooms = List.copyOf(rooms);
+        }
+    }
+
+    /// What the rooms were told. `cause` is empty if this message names none, and `text` is all of it.
+    record Diagnosed(String headline, String cause, String nextStep, String text) implements IncidentEvent {}
+
+    /// People were called for a fault that was news to them. `message` is the id of the watch's message.
+    record Called(String message, Urgency urgency, List<String> people) implements IncidentEvent {
+        public Called {
+            people = List.copyOf(people);
+        }
+    }
+
+    /// People were called again, because nobody had said `ack`.
+    record Reminded(String message, List<String> people) implements IncidentEvent {
+        public Reminded {
+            people = List.copyOf(people);
+        }
+    }
+
+    /// `note` is what followed `because`, and may be empty.
+    record Acknowledged(String person, String account, String note) implements IncidentEvent {}
+
+    /// A plan for the cluster was open during the incident. Its run has the rest.
+    record PlanAsked(RunId run, String plan, String title, String asker) implements IncidentEvent {}
+
+    /// A bot started, took the lead or was reloaded, and found the incident open.
+    record Continued() implements IncidentEvent {}
+
+    /// `since`: when the fault was first seen to be gone.
+    record Ended(Instant since, String state) implements IncidentEvent {}
+
+    /// The fault came back soon after its end.
+    record Returned(Instant since) implements IncidentEvent {}
+}

@@ -1,0 +1,39 @@
+package dev.quorate.core.incident;
+
+import dev.quorate.core.cluster.Fingerprint;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/// Names one incident: `incident-20261122-021140-4c1d9e07`. People type only the last part.
+public record IncidentId(String value) {
+    /// No id of a run begins like this.
+    public static final String PREFIX = "incident-";
+
+    private static final int BRIEF = 8;
+    private static final int SHORTEST = 4;
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// `unique` tells apart the incidents that begin in the same second.
+    public static IncidentId of(Instant began, String unique) {
+        return new IncidentId(
+                PREFIX + STAMP.format(began) + "-" + Fingerprint.sha256(unique).substring(0, BRIEF));
+    }
+
+    public String brief() {
+        return value.substring(value.lastIndexOf('-') + 1);
+    }
+
+    /// Whether the word is the whole id, or at least four of the characters with which its last part begins.
+    public boolean isMeantBy(String word) {
+        return value.equalsIgnoreCase(word)
+                || (word.length() >= SHORTEST && brief().startsWith(word.toLowerCase(Locale.ROOT)));
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

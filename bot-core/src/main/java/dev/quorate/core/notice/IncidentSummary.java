@@ -1,0 +1,143 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/// An incident in words, for `history`, `brief` and the post-mortem.
+///
+/// - `runs`: those of its plans that can be read
+public record IncidentSummary(Incident incident, List<Progress> runs) {
+
+    /// A fault that comes and goes can have many causes and plans. The timeline has them all.
+    private static final int MOST_NAMED = 5;
+
+    public IncidentSummary {
+        runs = List.copyOf(runs);
+    }
+
+    /// Returns the facts by their headings; none is empty.
+    public SequencedMap<String, String> facts() {
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("What", incident.title());
+        facts.put("Cause", incident.causes().isEmpty() ? "not known" : few(incident.causes(), " Then: "));
+        facts.put("Began", Utc.day(incident.opened().since()));
+        facts.put("Called", called());
+        facts.put("Taken by", takenBy());
+        facts.put("Plans", incident.plans().isEmpty() ? "none" : few(plans(), "; "));
+        facts.put(
+                "Ended",
+                incident.end()
+                        .map(end -> Utc.day(end.since()) + ", after " + length(end) + ". " + end.state())
+                        .orElse("not yet"));
+        return facts;
+    }
+
+    /// The answer to `brief`.
+    public String brief() {
+        var id = incident.id().brief();
+        var lines = new ArrayList<>(List.of("Incident " + id + " is " + state() + "."));
+        facts().forEach((name, text) -> lines.add(name + ": " + Escaped.line(text)));
+        lines.add("For the post-mortem, run `quorate record export " + id + "` on my machine.");
+        return String.join("\n", lines);
+    }
+
+    /// Its entry in `history`.
+    List<String> historyLines() {
+        var lines = new ArrayList<>(List.of(Utc.day(incident.opened().since()) + "  "
+                + incident.id().brief() + "  " + state() + "  " + incident.title()));
+        incident.cause().ifPresent(cause -> lines.add("  " + cause));
+        lines.add("  taken by " + ownerName()
+                + (incident.plans().isEmpty()
+                        ? ""
+                        : "; plans: "
+                                + few(
+                                        incident.plans().stream()
+                                                .map(IncidentEvent.PlanAsked::plan)
+                                                .toList(),
+                                        ", ")));
+        return lines.stream().map(Escaped::line).toList();
+    }
+
+    /// `open`, or such as `over after 4 min 10 s`.
+    public String state() {
+        return incident.end().map(end -> "over after " + length(end)).orElse("open");
+    }
+
+    private String ownerName() {
+        return incident.owner().map(ack -> ack.event().person()).orElse("nobody");
+    }
+
+    private String length(IncidentEvent.Ended end) {
+        return PostMortem.length(Duration.between(incident.opened().since(), end.since()));
+    }
+
+    private String called() {
+        var calls = incident.all(IncidentEvent.Called.class);
+        var times = calls.size() + incident.all(IncidentEvent.Reminded.class).size();
+        return calls.isEmpty()
+                ? "nobody"
+                : people(calls.getFirst().event().people()) + " at "
+                        + Utc.clock(calls.getFirst().at()) + (times > 1 ? ", " + times + " times in all" : "");
+    }
+
+    private String takenBy() {
+        var acks = incident.all(IncidentEvent.Acknowledged.class).stream()
+                .map(ack -> ack.event().person() + " at " + Utc.clock(ack.at()))
+                .toList();
+        return acks.isEmpty() ? "nobody" : few(acks, ", then ");
+    }
+
+    private List<String> plans() {
+        return incident.plans().stream()
+                .map(plan -> plan.plan() + " \"" + plan.title() + "\", asked by " + plan.asker()
+                        + runOf(plan)
+                                .map(run -> HistoryText.votes(run) + ": " + run.word())
+                                .orElse(""))
+                .toList();
+    }
+
+    private Optional<Progress> runOf(IncidentEvent.PlanAsked plan) {
+        return runs.stream().filter(run -> run.run().equals(plan.run())).findFirst();
+    }
+
+    private static String few(List<String> items, String separator) {
+        return items.stream().limit(MOST_NAMED).collect(Collectors.joining(separator))
+                + (items.size() > MOST_NAMED ? " (and " + (items.size() - MOST_NAMED) + " more)" : "");
+    }
+
+    private static String people(List<String> names) {
+        return names.isEmpty() ? "the room" : String.join(", ", names);
+    }
+
+    /// One event as one line.
+    public static String line(IncidentEntry entry) {
+        return Escaped.line(
+                switch (entry.event()) {
+                    case IncidentEvent.Opened opened ->
+                        "The fault was first seen at " + Utc.clock(opened.since()) + ".";
+                    case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
+                        (headline + " " + cause).strip();
+                    case IncidentEvent.Called(_, var urgency, var people) ->
+                        "Called " + people(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
+                    case IncidentEvent.Reminded(_, var people) -> "Called " + people(people) + " again.";
+                    case IncidentEvent.Acknowledged(var person, var account, var note) ->
+                        person + " (" + account + ") took the incident" + (note.isEmpty() ? "." : ": " + note);
+                    case IncidentEvent.PlanAsked(_, var plan, var title, var asker) ->
+                        "Plan " + plan + " by " + asker + ": " + title + ".";
+                    case IncidentEvent.Continued _ -> "The bot was restarted or reloaded, and continued the incident.";
+                    case IncidentEvent.Ended(var since, var state) -> "Over since " + Utc.clock(since) + ". " + state;
+                    case IncidentEvent.Returned(var since) -> "The fault came back at " + Utc.clock(since) + ".";
+                });
+    }
+}

@@ -1,0 +1,28 @@
+package dev.quorate.core.port;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A system that wakes people, such as Alertmanager. An alert is known by its labels, and may be sent many times.
+public interface Pager {
+
+    /// An alert is resolved once `endsAt` has passed.
+    record Alert(
+            Map<String, String> labels,
+            Map<String, String> annotations,
+            Optional<String> link,
+            Instant startsAt,
+            Instant endsAt) {
+        public Alert {
+            labels = Map.copyOf(labels);
+            annotations = Map.copyOf(annotations);
+        }
+    }
+
+    /// Sends the alerts within a few seconds, or throws. An empty list only tests the way. The exception's message is
+    /// a clause for people that names the server, and holds no secret.
+    void send(List<Alert> alerts) throws IOException, InterruptedException;
+}

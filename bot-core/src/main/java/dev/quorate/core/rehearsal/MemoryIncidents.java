@@ -1,0 +1,61 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The incidents of a record in memory.
+final class MemoryIncidents implements IncidentJournal {
+    private final Map<IncidentId, Incident> incidents = new LinkedHashMap<>();
+
+    @Override
+    public synchronized void append(IncidentEntry entry) {
+        var before = entries(entry.incident());
+        if (entry.sequence() != before.size() + 1) {
+            throw new JournalException("event " + entry.sequence() + " of " + entry.incident() + " is not the next");
+        }
+        incidents.put(
+                entry.incident(),
+                new Incident(Stream.concat(before.stream(), Stream.of(entry)).toList()));
+    }
+
+    @Override
+    public synchronized List<IncidentEntry> entries(IncidentId incident) {
+        var known = incidents.get(incident);
+        return known == null ? List.of() : known.entries();
+    }
+
+    @Override
+    public List<IncidentId> all() {
+        return matching(_ -> true).reversed();
+    }
+
+    @Override
+    public List<IncidentId> of(String cluster) {
+        return matching(incident -> incident.opened().cluster().equals(cluster)).reversed();
+    }
+
+    @Override
+    public List<IncidentId> withPlan(RunId run) {
+        return matching(incident ->
+                incident.plans().stream().anyMatch(plan -> plan.run().equals(run)));
+    }
+
+    @Override
+    public List<IncidentId> activeSince(Instant time) {
+        return matching(incident -> incident.isOpen() || incident.updated().isAfter(time));
+    }
+
+    private synchronized List<IncidentId> matching(Predicate<Incident> wanted) {
+        return incidents.values().stream().filter(wanted).map(Incident::id).toList();
+    }
+}

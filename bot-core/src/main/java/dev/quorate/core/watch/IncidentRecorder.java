@@ -1,0 +1,193 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEntry;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the open incidents in memory, and writes their events to the record. Unlike a run, an incident does not wait
+/// for the store: an event counts at once, and `store` writes it as soon as that is possible. Any thread may use it.
+public final class IncidentRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(IncidentRecorder.class);
+
+    /// How long an incident stays in memory after its end: for its return, and for a pager that has missed the end.
+    static final Duration KEPT_AFTER_END = Duration.ofHours(1);
+
+    private static final int MOST_UNSTORED = 10_000;
+
+    private final IncidentJournal journal;
+    private final Function<ClusterName, List<Progress>> openRuns;
+    private final Clock clock;
+    private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
+    /// The newest incident of each topic, by `source`.
+    private final Map<String, Map<Topic, IncidentId>> newest = new HashMap<>();
+
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Queue<IncidentEntry> unstored = new LinkedBlockingQueue<>(MOST_UNSTORED);
+    private final ReentrantLock writing = new ReentrantLock();
+    /// Whether the last write failed, so that it may or may not have happened.
+    private boolean isInDoubt;
+
+    public IncidentRecorder(IncidentJournal journal, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
+        this.journal = journal;
+        this.openRuns = openRuns;
+        this.clock = clock;
+    }
+
+    /// Whose messages tell of an incident: a cluster's, or a room's for the bot's own network.
+    static String source(IncidentEvent.Opened opened) {
+        return opened.cluster().isEmpty() ? opened.rooms().getFirst() : opened.cluster();
+    }
+
+    /// Reads what was open when the last bot went down. An incident that cannot be read must not stop the watch.
+    public void load() {
+        for (var id : journal.activeSince(clock.now().minus(KEPT_AFTER_END))) {
+            try {
+                remember(new Incident(journal.entries(id)));
+            } catch (Journal.JournalException e) {
+                LOG.warn("{} cannot be read, so I do not continue it", id, e);
+            }
+        }
+    }
+
+    /// Records what a watch without a store has seen. Where this record has an open incident on the same topic, that
+    /// one goes on.
+    public void adopt(List<Incident> seenWithoutStore) {
+        seenWithoutStore.forEach(this::adopt);
+        store();
+    }
+
+    private synchronized void adopt(Incident incident) {
+        var opened = incident.opened();
+        var own = newest(source(opened), new Topic(opened.topic())).filter(Incident::isOpen);
+        incident.entries().forEach(this::queue);
+        remember(incident);
+        own.ifPresent(older -> {
+            add(incident.id(), new IncidentEvent.Ended(clock.now(), "It goes on as " + older.id() + "."));
+            remember(older);
+        });
+    }
+
+    /// `listener` runs after each event, and must return at once.
+    void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /// The incidents that are open, or ended within the last hour. The oldest first.
+    public synchronized List<Incident> recent() {
+        var oldest = clock.now().minus(KEPT_AFTER_END);
+        recent.values()
+                .removeIf(incident -> !incident.isOpen() && incident.updated().isBefore(oldest));
+        return List.copyOf(recent.values());
+    }
+
+    synchronized Optional<Incident> newest(String source, Topic topic) {
+        return Optional.ofNullable(newest.getOrDefault(source, Map.of()).get(topic))
+                .map(recent::get);
+    }
+
+    synchronized List<Incident> open(String source) {
+        return newest.getOrDefault(source, Map.of()).keySet().stream()
+                .flatMap(topic -> newest(source, topic).stream())
+                .filter(Incident::isOpen)
+                .toList();
+    }
+
+    synchronized Incident open(IncidentEvent.Opened opened) {
+        var now = clock.now();
+        var unique = source(opened) + " " + opened.topic() + " " + now + " " + recent().size();
+        return changed(Incident.of(IncidentId.of(opened.since(), unique), now, opened));
+    }
+
+    /// Returns the incident with the event. Returns empty, and adds nothing, if the incident is over; only its return
+    /// may follow its end.
+    public synchronized Optional<Incident> add(IncidentId id, IncidentEvent event) {
+        return Optional.ofNullable(recent.get(id))
+                .filter(incident -> incident.isOpen() != (event instanceof IncidentEvent.Returned))
+                .map(incident -> changed(incident.with(clock.now(), event)));
+    }
+
+    /// Adds the plan to each open incident of its cluster that lacks it.
+    public synchronized void addPlan(Progress run) {
+        var plan = run.request().plan();
+        var asked = new IncidentEvent.PlanAsked(
+                run.run(), run.digest().brief(), plan.title(), run.request().asker());
+        open(plan.ask().cluster().value()).stream()
+                .filter(incident -> !incident.plans().contains(asked))
+                .forEach(incident -> add(incident.id(), asked));
+    }
+
+    /// Finds the plans that are older than their incident, and those that a crash has kept from it.
+    void addOpenPlans(ClusterName cluster) {
+        if (!open(cluster.value()).isEmpty()) {
+            openRuns.apply(cluster).forEach(this::addPlan);
+        }
+    }
+
+    private Incident changed(Incident incident) {
+        remember(incident);
+        queue(incident.entries().getLast());
+        listeners.forEach(Runnable::run);
+        return incident;
+    }
+
+    private synchronized void remember(Incident incident) {
+        recent.put(incident.id(), incident);
+        newest.computeIfAbsent(source(incident.opened()), _ -> new HashMap<>())
+                .put(new Topic(incident.opened().topic()), incident.id());
+    }
+
+    private void queue(IncidentEntry entry) {
+        if (!unstored.offer(entry)) {
+            LOG.error("too many events wait for the store; not recorded: {}", entry);
+        }
+    }
+
+    /// Writes the events that wait. It never throws, and leaves the work to a thread that is at it already.
+    public void store() {
+        if (unstored.isEmpty() || !writing.tryLock()) {
+            return;
+        }
+        try {
+            for (var next = unstored.peek(); next != null; next = unstored.peek()) {
+                write(next);
+                unstored.remove();
+            }
+        } catch (Journal.JournalException e) {
+            if (!isInDoubt) {
+                LOG.error("an incident's events are not in the record yet, and wait in memory", e);
+            }
+            isInDoubt = true;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private void write(IncidentEntry entry) {
+        var stored = isInDoubt ? journal.entries(entry.incident()).size() : entry.sequence() - 1;
+        if (stored == entry.sequence() - 1) {
+            journal.append(entry);
+        } else if (stored < entry.sequence()) {
+            LOG.error("the record lacks the events before this one, so it is not recorded: {}", entry);
+        }
+        isInDoubt = false;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.port.DeadMansSwitch;
+import dev.quorate.core.port.Pager;
+import java.util.List;
+import java.util.Optional;
+
+/// How the watch reaches people outside the chats.
+///
+/// - `pagers`: each gets every alert, as the members of an Alertmanager cluster expect
+/// - `webPage`: where an alert links to
+public record Paging(List<Pager> pagers, Optional<PageAddress> webPage, Optional<DeadMansSwitch> heartbeat) {
+
+    public static final Paging OFF = new Paging(List.of(), Optional.empty(), Optional.empty());
+
+    public Paging {
+        pagers = List.copyOf(pagers);
+    }
+
+    public Paging withoutHeartbeat() {
+        return new Paging(pagers, webPage, Optional.empty());
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.core.network.Blocked;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.paging.PagingWiring;
+import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.HeartbeatUrl;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/// Tests the way to each Alertmanager and to the dead man's switch. It pages nobody, and sends no heartbeat.
+final class PagingFindings implements AutoCloseable {
+    private final Configuration configuration;
+    private final PagingWiring wiring;
+
+    PagingFindings(Configuration configuration) throws Blocked {
+        this.configuration = configuration;
+        wiring = new PagingWiring(configuration.paging());
+    }
+
+    /// They can run at the same time, so that a server that hangs hides no other.
+    List<Callable<List<CheckLine>>> checks() {
+        var checks = new ArrayList<Callable<List<CheckLine>>>();
+        wiring.alertmanagers().forEach(one -> checks.add(() -> List.of(of(one))));
+        wiring.heartbeat().ifPresent(url -> checks.add(() -> List.of(of(url))));
+        if (!checks.isEmpty()) {
+            checks.add(this::ofSettings);
+        }
+        return checks;
+    }
+
+    private static CheckLine of(Alertmanager alertmanager) throws InterruptedException {
+        try {
+            alertmanager.send(List.of());
+            return CheckLine.ok("alertmanager: " + alertmanager.server() + " takes alerts; I sent an empty list");
+        } catch (IOException e) {
+            return CheckLine.fail(
+                    "alertmanager: " + e.getMessage(), "check that it runs, and the keys under `alertmanager`");
+        }
+    }
+
+    private static CheckLine of(HeartbeatUrl heartbeat) {
+        try {
+            return CheckLine.ok("heartbeat: " + heartbeat.tryOut() + " takes connections; I sent no heartbeat");
+        } catch (Blocked e) {
+            return CheckLine.fail("heartbeat: " + e.getMessage(), e.instead());
+        } catch (IOException e) {
+            return CheckLine.fail("heartbeat: " + e.getMessage(), "check its URL and the network");
+        }
+    }
+
+    private List<CheckLine> ofSettings() {
+        var lines = new ArrayList<CheckLine>();
+        if (configuration.watch().onCall().isEmpty()) {
+            lines.add(CheckLine.fail(
+                    "paging: no cluster is watched, so I send no alert and no heartbeat",
+                    "write watch: true under defaults"));
+        }
+        if (!wiring.alertmanagers().isEmpty() && configuration.page().isEmpty()) {
+            lines.add(CheckLine.warn(
+                    "alertmanager: my alerts have no link, because the web page is off",
+                    "write http: {listen: 9390, url: https://quorate.example.com}"));
+        }
+        return lines;
+    }
+
+    @Override
+    public void close() {
+        wiring.close();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.core.watch.IncidentAlerts;
+import dev.quorate.deploy.yaml.CaFile;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.http.paging.HeartbeatUrl;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Reads `alertmanager` and `heartbeat`.
+final class PagingSection {
+    private static final String ALERTMANAGER = "http://10.0.0.6:9093";
+    private static final String HEARTBEAT = "https://heartbeats.example.com/quorate";
+    private static final String LABELS = "{team: platform}";
+    private static final int MOST_URLS = 10;
+    private static final int MOST_LABELS = 20;
+    private static final Duration EVERY = Duration.ofMinutes(1);
+
+    private PagingSection() {}
+
+    static PagingSettings read(Section top) {
+        return new PagingSettings(
+                top.read("alertmanager", field -> Optional.of(alertmanagers(field)), Optional.empty()),
+                top.read("heartbeat", field -> Optional.of(heartbeat(field)), Optional.empty()));
+    }
+
+    private static PagingSettings.Alertmanagers alertmanagers(YamlField field) {
+        var section = field.section(List.of("url", "token-file", "username", "password-file", CaFile.KEY, "labels"));
+        var username = section.find("username").map(name -> name.text("quorate"));
+        var token = section.find("token-file");
+        var password = section.find("password-file");
+        if (token.isPresent() && (username.isPresent() || password.isPresent())) {
+            throw token.get().wrong("there are two logins; keep token-file, or username with password-file");
+        }
+        if (username.isPresent() != password.isPresent()) {
+            throw section.lacks("username and password-file belong together; write both, or neither");
+        }
+        var secret = token.or(() -> password).map(file -> SecretFile.at(file, "/etc/quorate/alertmanager-secret"));
+        var listed = section.need("url", ALERTMANAGER);
+        var urls = listed.oneOrMore("[\"" + ALERTMANAGER + "\"]");
+        if (urls.size() > MOST_URLS) {
+            throw listed.wrong("there are more than " + MOST_URLS + " URLs; name each Alertmanager once");
+        }
+        return new PagingSettings.Alertmanagers(
+                urls.stream()
+                        .map(url -> baseUrl(url, secret.isPresent()))
+                        .distinct()
+                        .toList(),
+                username,
+                secret,
+                CaFile.in(section),
+                section.read("labels", PagingSection::labels, Map.of()));
+    }
+
+    /// Alertmanager mostly speaks plain HTTP inside a network. That is refused only where it would expose a login.
+    private static URI baseUrl(YamlField field, boolean hasLogin) {
+        var url = HeartbeatUrl.parse(field.text(ALERTMANAGER))
+                .filter(read -> read.getRawQuery() == null && read.getRawFragment() == null)
+                .orElseThrow(
+                        () -> field.wrong("not a URL without a login, `?` or `#`; write one such as " + ALERTMANAGER));
+        return hasLogin ? URI.create(field.url("https", "http")) : url;
+    }
+
+    private static Map<String, String> labels(YamlField field) {
+        var labels = new HashMap<String, String>();
+        field.section(LABELS).values().forEach((name, value) -> {
+            if (!name.matches("(?!__)[a-zA-Z_][a-zA-Z0-9_]*")) {
+                value.note("not the name of a label; write letters, digits and _, as in " + LABELS);
+            } else if (IncidentAlerts.OWN_LABELS.contains(name)) {
+                value.note("Quorate sets this label itself; write another, as in " + LABELS);
+            }
+            labels.put(name, value.text("platform"));
+        });
+        if (labels.size() > MOST_LABELS) {
+            throw field.wrong("there are more than " + MOST_LABELS + " labels; keep those that your routes match");
+        }
+        return labels;
+    }
+
+    private static PagingSettings.Heartbeat heartbeat(YamlField field) {
+        var section = field.section(List.of("url", "url-file", "every", CaFile.KEY));
+        var file = section.find("url-file");
+        if (file.isPresent() && section.find("url").isPresent()) {
+            throw file.get().wrong("there are two URLs; keep url or url-file");
+        }
+        return new PagingSettings.Heartbeat(
+                file.isPresent() ? Optional.empty() : Optional.of(heartbeatUrl(section.need("url", HEARTBEAT))),
+                file.map(PagingSection::urlFile),
+                section.read(
+                        "every",
+                        every -> every.duration(Duration.ofSeconds(10), Duration.ofHours(1), "10s to 1h, such as 1m"),
+                        EVERY),
+                CaFile.in(section));
+    }
+
+    private static URI heartbeatUrl(YamlField field) {
+        return HeartbeatUrl.parse(field.text(HEARTBEAT))
+                .orElseThrow(() -> field.wrong("not a URL without a login; write one such as " + HEARTBEAT));
+    }
+
+    private static SecretFile urlFile(YamlField field) {
+        var file = SecretFile.at(field, "/etc/quorate/heartbeat-url");
+        if (Files.isRegularFile(file.path()) && !holdsUrl(file)) {
+            field.note(file.path() + " does not hold a URL without a login; put one into it, such as " + HEARTBEAT);
+        }
+        return file;
+    }
+
+    private static boolean holdsUrl(SecretFile file) {
+        try {
+            return HeartbeatUrl.parse(file.read()).isPresent();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.quorate.deploy.paging;
+
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.Network;
+import dev.quorate.core.watch.Paging;
+import dev.quorate.deploy.config.PagingSettings;
+import dev.quorate.http.paging.Alertmanager;
+import dev.quorate.http.paging.HeartbeatUrl;
+import dev.quorate.http.paging.Secret;
+import dev.quorate.http.paging.WebClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/// The clients for the configured Alertmanagers and the heartbeat. They connect only when they are used.
+public final class PagingWiring implements AutoCloseable {
+    private final List<WebClient> clients = new ArrayList<>();
+    private final List<Alertmanager> alertmanagers = new ArrayList<>();
+    private final Optional<HeartbeatUrl> heartbeat;
+
+    /// Throws if the environment's proxy or authorities cannot be used.
+    public PagingWiring(PagingSettings settings) throws Blocked {
+        if (settings.alertmanagers().isPresent()) {
+            var all = settings.alertmanagers().get();
+            var client = client(all.caFile());
+            all.urls()
+                    .forEach(url -> alertmanagers.add(new Alertmanager(client, url, authorization(all), all.labels())));
+        }
+        heartbeat = settings.heartbeat().isEmpty()
+                ? Optional.empty()
+                : Optional.of(heartbeat(settings.heartbeat().get()));
+    }
+
+    private HeartbeatUrl heartbeat(PagingSettings.Heartbeat settings) throws Blocked {
+        var url = settings.urlFile()
+                .<Secret>map(file -> () -> file.as(text -> text))
+                .orElse(() -> settings.url().orElseThrow().toString());
+        return new HeartbeatUrl(client(settings.caFile()), url, settings.every());
+    }
+
+    private WebClient client(Optional<Path> caFile) throws Blocked {
+        var client = new WebClient(Network.of(System.getenv(), caFile), WebClient.DEADLINE);
+        clients.add(client);
+        return client;
+    }
+
+    private static Optional<Secret> authorization(PagingSettings.Alertmanagers settings) {
+        return settings.secret()
+                .map(file -> () -> file.as(secret -> settings.username()
+                        .map(name -> "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString((name + ":" + secret).getBytes(StandardCharsets.UTF_8)))
+                        .orElse("Bearer " + secret)));
+    }
+
+    public List<Alertmanager> alertmanagers() {
+        return List.copyOf(alertmanagers);
+    }
+
+    public Optional<HeartbeatUrl> heartbeat() {
+        return heartbeat;
+    }
+
+    public Paging paging(Optional<PageAddress> webPage) {
+        return new Paging(List.copyOf(alertmanagers), webPage, heartbeat.map(url -> url));
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(WebClient::close);
+    }
+}

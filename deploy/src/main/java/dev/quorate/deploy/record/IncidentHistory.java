@@ -1,0 +1,116 @@
+package dev.quorate.deploy.record;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Everything that happened in one incident: its own events, and the decisions and results of its plans.
+///
+/// - `runs`: the entries of each plan that can be read
+public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
+
+    /// `event` is the name of its kind.
+    record Moment(Instant at, String event, String text) {}
+
+    public IncidentHistory {
+        runs = List.copyOf(runs);
+    }
+
+    /// A plan that cannot be read keeps only its line in the incident.
+    public static IncidentHistory read(IncidentId id, IncidentJournal incidents, Journal journal) {
+        var incident = new Incident(incidents.entries(id));
+        return new IncidentHistory(
+                incident,
+                incident.plans().stream()
+                        .map(plan -> entries(plan, journal))
+                        .filter(entries -> !entries.isEmpty())
+                        .toList());
+    }
+
+    private static List<Entry> entries(IncidentEvent.PlanAsked plan, Journal journal) {
+        try {
+            return journal.entries(plan.run());
+        } catch (Journal.JournalException _) {
+            return List.of();
+        }
+    }
+
+    IncidentSummary summary() {
+        return new IncidentSummary(incident, runs.stream().map(Progress::of).toList());
+    }
+
+    /// Such as `Incident 4c1d9e07 on prod`.
+    String name() {
+        var cluster = incident.opened().cluster();
+        return "Incident " + incident.id().brief() + (cluster.isEmpty() ? "" : " on " + cluster);
+    }
+
+    List<Moment> timeline() {
+        var read = runs.stream().map(run -> run.getFirst().run()).toList();
+        var own = incident.entries().stream()
+                .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
+                .map(entry ->
+                        new Moment(entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.line(entry)));
+        return Stream.concat(own, runs.stream().flatMap(IncidentHistory::decisions))
+                .sorted(Comparator.comparing(Moment::at))
+                .toList();
+    }
+
+    /// The steps and the hosts' output stay in the run's own part.
+    private static Stream<Moment> decisions(List<Entry> run) {
+        var plan = Progress.of(run.subList(0, 1)).digest().brief();
+        return RunHistory.of(run).told().stream()
+                .filter(told -> !RunHistory.isAboutStep(told.entry().event()))
+                .map(told -> new Moment(
+                        told.entry().at(),
+                        told.entry().event().getClass().getSimpleName(),
+                        (told.entry().event() instanceof RunEvent.Proposed ? "" : "Plan " + plan + ": ")
+                                + Escaped.line(told.line())));
+    }
+
+    /// The facts, then one line for each moment.
+    public List<String> lines() {
+        var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().state()));
+        summary().facts().forEach((name, text) -> lines.add(name + ": " + Escaped.line(text)));
+        lines.add("");
+        timeline().forEach(moment -> lines.add(Times.milli(moment.at()) + "  " + moment.text()));
+        return lines;
+    }
+
+    public List<ObjectNode> json() {
+        return timeline().stream()
+                .map(moment -> json(incident, moment.at(), moment.text()).put("event", moment.event()))
+                .toList();
+    }
+
+    /// The fields that each line of `--json` has.
+    static ObjectNode json(Incident incident, Instant at, String text) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("at", at.toString())
+                .put("kind", "incident")
+                .putNull("room")
+                .putNull("thread")
+                .putNull("plan")
+                .putNull("run")
+                .putNull("step")
+                .put("state", incident.isOpen() ? "open" : "over")
+                .put("text", text)
+                .put("incident", incident.id().value())
+                .put("cluster", incident.opened().cluster());
+    }
+}

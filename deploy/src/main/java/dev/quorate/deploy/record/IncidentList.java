@@ -1,0 +1,80 @@
+package dev.quorate.deploy.record;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Journal.JournalException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The incidents, newest first, one line each.
+public final class IncidentList {
+    private static final List<String> HEADINGS = List.of("TIME", "INCIDENT", "CLUSTER", "STATE", "TAKEN BY", "CAUSE");
+
+    private final List<RunList.Row> rows = new ArrayList<>();
+
+    /// It reads no further than the first incident that was opened before the filter's time.
+    public IncidentList(IncidentJournal journal, RunList.Filter filter) {
+        for (var id : journal.all()) {
+            if (rows.size() == filter.limit()) {
+                break;
+            }
+            try {
+                var incident = new Incident(journal.entries(id));
+                if (incident.entries().getFirst().at().isBefore(filter.since())) {
+                    break;
+                }
+                if (filter.cluster().stream().allMatch(incident.opened().cluster()::equalsIgnoreCase)) {
+                    rows.add(row(incident));
+                }
+            } catch (JournalException e) {
+                rows.add(unreadable(id, String.valueOf(e.getMessage())));
+            }
+        }
+    }
+
+    private static RunList.Row row(Incident incident) {
+        var opened = incident.opened();
+        var owner = incident.owner().map(ack -> ack.event().person());
+        var cause = incident.cause().orElseGet(incident::title);
+        var json = IncidentHistory.json(incident, opened.since(), incident.title())
+                .put("cause", incident.cause().orElse(null))
+                .put("person", owner.orElse(null))
+                .put("ended", incident.end().map(end -> end.since().toString()).orElse(null));
+        var runs = json.putArray("runs");
+        incident.plans().forEach(plan -> runs.add(plan.run().value()));
+        var state = json.path("state").asText();
+        return new RunList.Row(
+                Stream.of(
+                                Times.second(opened.since()),
+                                incident.id().value(),
+                                opened.cluster(),
+                                state,
+                                owner.orElse(""),
+                                cause)
+                        .map(Escaped::line)
+                        .toList(),
+                json);
+    }
+
+    private static RunList.Row unreadable(IncidentId id, String why) {
+        var row = RunList.unreadable(id.value(), why);
+        row.json().put("kind", "incident").putNull("run").put("incident", id.value());
+        return row;
+    }
+
+    /// Empty if there is no incident. Otherwise it begins with an empty line, since it follows the list of runs.
+    public List<String> lines() {
+        return rows.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(""), RunList.table(HEADINGS, rows).stream())
+                        .toList();
+    }
+
+    public List<ObjectNode> json() {
+        return rows.stream().map(RunList.Row::json).toList();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.deploy.record;
+
+import dev.quorate.core.notice.Escaped;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/// The parts that the exports of runs and of incidents share. Texts from people and hosts pass through `veil`, and
+/// stay text.
+record Markup(UnaryOperator<String> veil) {
+
+    /// A code span, where Markdown syntax has no effect.
+    String code(String text) {
+        return "`" + Escaped.line(veil.apply(text)).replace('`', '\'') + "`";
+    }
+
+    String html(String text) {
+        return escaped(Escaped.line(veil.apply(text)));
+    }
+
+    List<String> factsAsMarkdown(Map<String, String> facts) {
+        return facts.entrySet().stream()
+                .map(fact -> "- **" + fact.getKey() + ":** " + code(fact.getValue()))
+                .toList();
+    }
+
+    List<String> factsAsHtml(Map<String, String> facts) {
+        return facts.entrySet().stream()
+                .map(fact -> "<dt>" + fact.getKey() + "</dt><dd>" + html(fact.getValue()) + "</dd>")
+                .toList();
+    }
+
+    /// Returns one self-contained page that loads nothing and runs no script.
+    static List<String> page(String title, List<String> body) {
+        var lines = new ArrayList<>(List.of(
+                "<!doctype html>",
+                "<html lang=\"en\"><head><meta charset=\"utf-8\"><title>" + escaped(title) + "</title>",
+                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">",
+                "<meta http-equiv=\"Content-Security-Policy\""
+                        + " content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">",
+                "<style>" + style() + "</style></head><body>"));
+        lines.addAll(body);
+        lines.add(lines.removeLast() + "</body></html>");
+        return lines;
+    }
+
+    private static String style() {
+        try (var file = Objects.requireNonNull(Markup.class.getResourceAsStream("page.css"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String heading(int level, String text) {
+        return "<h" + level + ">" + escaped(text) + "</h" + level + ">";
+    }
+
+    static List<String> preformatted(List<String> lines) {
+        var block = new ArrayList<String>();
+        block.add("<pre>");
+        lines.forEach(line -> block.add(escaped(line)));
+        block.add("</pre>");
+        return block;
+    }
+
+    static String escaped(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
+    }
+}

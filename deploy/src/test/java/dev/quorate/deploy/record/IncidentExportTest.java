@@ -1,0 +1,135 @@
+package dev.quorate.deploy.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.incident.Urgency;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.journal.SqliteJournal;
+import dev.quorate.journal.Verification;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An incident in `quorate record`: listed, shown, exported with its plans, and verified.
+final class IncidentExportTest {
+    private static final Instant BEGAN = RecordedRun.ASKED.minusSeconds(600);
+    private static final IncidentId ID = new IncidentId("incident-20261122-020142-4c1d9e07");
+    private static final String EVIL = "<script>alert(1)</script> `[x](http://e)";
+
+    @AutoClose
+    private final SqliteJournal journal;
+
+    private final Path file;
+    private final Checkpoint endOfRun;
+
+    IncidentExportTest(@TempDir Path folder) {
+        file = folder.resolve("export.json");
+        journal = SqliteJournal.open(folder.resolve("quorate.db"));
+        RecordedRun.writeTo(journal);
+        endOfRun = journal.end();
+        var ended = RecordedRun.ASKED.plusSeconds(3600);
+        Incident.of(ID, BEGAN, new IncidentEvent.Opened("prod-eu", "members", List.of("console:ops"), BEGAN))
+                .with(
+                        BEGAN,
+                        new IncidentEvent.Diagnosed("prod-eu is degraded.", "Its disk is full.", "Free it.", "a\n" + EVIL))
+                .with(BEGAN, new IncidentEvent.Called("m1", Urgency.CRITICAL, List.of("alice", "bob")))
+                .with(BEGAN.plusSeconds(300), new IncidentEvent.Reminded("m2", List.of("alice", "bob")))
+                .with(BEGAN.plusSeconds(310), new IncidentEvent.Acknowledged("carol", "unix:carol", EVIL))
+                .with(BEGAN.plusSeconds(400), new IncidentEvent.Continued())
+                .with(RecordedRun.ASKED, new IncidentEvent.PlanAsked(RecordedRun.RUN, "7f3a91c2", "replace", "alice"))
+                .with(ended, new IncidentEvent.Ended(ended, "prod-eu is healthy."))
+                .entries()
+                .forEach(journal.incidents()::append);
+    }
+
+    @Test
+    void the_post_mortem_tells_the_whole_incident_in_order_and_then_its_plan() {
+        var story = List.of(
+                "Incident 4c1d9e07 on prod-eu",
+                "Its disk is full.",
+                "carol at 02:06:52 UTC",
+                "Timeline",
+                "Called alice, bob (critical).",
+                "Called alice, bob again.",
+                "carol (unix:carol) took the incident",
+                "The bot was restarted",
+                "asked for plan",
+                ") approved ",
+                "Over since 03:11:42 UTC. prod-eu is healthy.",
+                "Phases",
+                "Run " + RecordedRun.RUN);
+        var html = String.join("\n", IncidentExport.html(journal, ID));
+        assertThat(html).containsSubsequence(story).doesNotContain("<script", RecordedRun.PASSWORD);
+        var markdown = IncidentExport.markdown(journal, ID);
+        assertThat(String.join("\n", markdown))
+                .containsSubsequence(story.subList(0, 12))
+                .doesNotContain(RecordedRun.PASSWORD);
+        assertThat(markdown)
+                .filteredOn(line -> line.contains("<script"))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("    ") || line.matches("- [^`<]*`[^`]*`"));
+    }
+
+    @Test
+    void the_export_of_a_plan_tells_of_its_incident() {
+        var export =
+                new RunExport(journal.entries(RecordedRun.RUN), List.of()).withIncidents(journal.incidents(), journal);
+        assertThat(export.markdown())
+                .containsSubsequence("# Run " + RecordedRun.RUN, "## Incident 4c1d9e07 on prod-eu", "## Phases (UTC)");
+        assertThat(String.join("\n", export.html())).contains("carol (unix:carol) took the incident");
+    }
+
+    @Test
+    void an_incident_is_found_and_listed_apart_from_the_runs() {
+        assertThat(List.of("4C1D", "4c1d9e07", ID.value()))
+                .allMatch(word -> RunSelector.in(journal, word).equals(new RunSelector.OneIncident(ID)));
+        assertThat(RunList.of(journal, RunList.Filter.ALL).json()).hasSize(1);
+        assertThat(new IncidentList(journal.incidents(), RunList.Filter.ALL).lines())
+                .last()
+                .asString()
+                .containsSubsequence("2026-11-22 02:01:42Z", ID.value(), "prod-eu", "over", "carol", "Its disk is full.");
+        assertThat(List.of(
+                        new RunList.Filter(RecordedRun.ASKED, Optional.empty(), 9),
+                        new RunList.Filter(Instant.EPOCH, Optional.of("staging"), 9)))
+                .allMatch(filter ->
+                        new IncidentList(journal.incidents(), filter).lines().isEmpty());
+    }
+
+    @Test
+    void the_json_export_verifies_also_against_the_checkpoint_of_its_plan() throws IOException {
+        assertThat(verified(json(), Optional.empty())).isEqualTo(new Verification.Whole(journal.end()));
+        assertThat(verified(json(), Optional.of(endOfRun))).isInstanceOf(Verification.Whole.class);
+        assertThat(verified(json(), Optional.of(new Checkpoint(endOfRun.position(), "0".repeat(64)))))
+                .isInstanceOf(Verification.Broken.class);
+    }
+
+    @Test
+    void another_owner_another_approver_and_a_missing_plan_are_noticed() throws IOException {
+        var withoutPlan = (ObjectNode) new ObjectMapper().readTree(json());
+        var plans = withoutPlan.remove("plans").toString();
+        var otherApprover =
+                withoutPlan.deepCopy().set("plans", new ObjectMapper().readTree(plans.replace("bob", "eve")));
+        for (var changed : List.of(json().replace("carol", "eve"), otherApprover.toString(), withoutPlan.toString())) {
+            assertThat(verified(changed, Optional.empty())).isInstanceOf(Verification.Broken.class);
+        }
+    }
+
+    private String json() {
+        return String.join("\n", IncidentExport.json(journal, ID));
+    }
+
+    private Verification verified(String text, Optional<Checkpoint> witness) throws IOException {
+        return RecordFile.verify(Files.writeString(file, text), witness);
+    }
+}
