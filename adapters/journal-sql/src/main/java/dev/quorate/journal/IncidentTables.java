@@ -21,6 +21,10 @@ final class IncidentTables implements IncidentJournal {
     /// A condition on the table `run`, as `r`.
     static final String IS_INCIDENT = "r.id like '" + IncidentId.PREFIX + "%'";
 
+    /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
+    /// one that ends with `closed` for a run that is over. So it can still use the store.
+    private static final String CLUSTER = "incident/";
+
     private final StrictJson<IncidentEvent> json = new StrictJson<>(IncidentEvent.class, "the event");
     private final Jdbi database;
     private final RunTables rows;
@@ -46,7 +50,7 @@ final class IncidentTables implements IncidentJournal {
         var end = guard.written(() -> database.inTransaction(transaction -> {
             RunTables.refuseUnlessNext(transaction, id, entry.sequence());
             if (entry.event() instanceof IncidentEvent.Opened opened) {
-                RunTables.insertRun(transaction, id, opened.cluster(), new Place("", ""), "");
+                RunTables.insertRun(transaction, id, CLUSTER + opened.cluster(), new Place("", ""), "");
             }
             return rows.insertSealed(
                     transaction, id, entry.sequence(), entry.at(), entry.event().getClass(), body);
@@ -86,23 +90,25 @@ final class IncidentTables implements IncidentJournal {
 
     @Override
     public List<IncidentId> of(String cluster) {
-        return guard.asked(() -> query("and r.cluster = :cluster order by r.number desc", Map.of("cluster", cluster)));
+        return guard.asked(
+                () -> query("and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER + cluster)));
     }
 
     @Override
     public List<IncidentId> withPlan(RunId run) {
-        return guard.asked(() -> query("""
-            and r.cluster = (select cluster from run where id = :run) and exists (
-                select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
-            order by r.number\
-            """, Map.of("run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
+        return guard.asked(() ->
+                query("""
+                    and r.cluster = (select :prefix || cluster from run where id = :run) and exists (
+                        select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
+                    order by r.number\
+                    """, Map.of("prefix", CLUSTER, "run", run.value(), "quoted", "%\"value\":\"" + run + "\"%")));
     }
 
     /// Times are compared as text, which is right to the second.
     @Override
     public List<IncidentId> activeSince(Instant time) {
         return guard.asked(() -> query("""
-            and exists (select 1 from run_event e where e.run_id = r.id and (e.kind <> 'ended' or e.at > :time)
+            and exists (select 1 from run_event e where e.run_id = r.id and (e.kind <> 'closed' or e.at > :time)
                 and e.sequence = (select max(sequence) from run_event where run_id = r.id))
             order by r.number\
             """, Map.of("time", time.toString())));

@@ -117,7 +117,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);
         var incidents = new IncidentRecorder(parts.store().incidents(), ledger::open, clock);
-        ledger.onProposed(incidents::addPlan);
+        ledger.onProposed(run -> {
+            incidents.addPlan(run);
+            incidents.store();
+        });
 
         watch = new Watch(
                 rooms.queues().stream().map(RunQueue::cluster).toList(),

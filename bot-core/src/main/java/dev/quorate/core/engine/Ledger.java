@@ -71,7 +71,7 @@ final class Ledger {
         this.lineages = new Lineages(journal);
     }
 
-    /// `listener` gets each new run once it is recorded. It runs under the lock, and must return at once.
+    /// `listener` gets each new run once it is recorded. It runs under the lock.
     void onProposed(Consumer<Progress> listener) {
         onProposed = listener;
     }

@@ -2,8 +2,8 @@ package dev.quorate.core.incident;
 
 import dev.quorate.core.incident.IncidentEvent.Acknowledged;
 import dev.quorate.core.incident.IncidentEvent.Called;
+import dev.quorate.core.incident.IncidentEvent.Closed;
 import dev.quorate.core.incident.IncidentEvent.Diagnosed;
-import dev.quorate.core.incident.IncidentEvent.Ended;
 import dev.quorate.core.incident.IncidentEvent.Opened;
 import dev.quorate.core.incident.IncidentEvent.PlanAsked;
 import dev.quorate.core.incident.IncidentEvent.Reminded;
@@ -48,8 +48,8 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     /// Empty while it lasts. Only `Returned` follows an end.
-    public Optional<Ended> end() {
-        return entries.getLast().event() instanceof Ended ended ? Optional.of(ended) : Optional.empty();
+    public Optional<Closed> end() {
+        return entries.getLast().event() instanceof Closed ended ? Optional.of(ended) : Optional.empty();
     }
 
     public boolean isOpen() {

@@ -43,7 +43,7 @@ public sealed interface IncidentEvent {
     record Continued() implements IncidentEvent {}
 
     /// `since`: when the fault was first seen to be gone.
-    record Ended(Instant since, String state) implements IncidentEvent {}
+    record Closed(Instant since, String state) implements IncidentEvent {}
 
     /// The fault came back soon after its end.
     record Returned(Instant since) implements IncidentEvent {}

@@ -78,7 +78,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
         return incident.owner().map(ack -> ack.event().person()).orElse("nobody");
     }
 
-    private String length(IncidentEvent.Ended end) {
+    private String length(IncidentEvent.Closed end) {
         return PostMortem.length(Duration.between(incident.opened().since(), end.since()));
     }
 
@@ -136,7 +136,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
                     case IncidentEvent.PlanAsked(_, var plan, var title, var asker) ->
                         "Plan " + plan + " by " + asker + ": " + title + ".";
                     case IncidentEvent.Continued _ -> "The bot was restarted or reloaded, and continued the incident.";
-                    case IncidentEvent.Ended(var since, var state) -> "Over since " + Utc.clock(since) + ". " + state;
+                    case IncidentEvent.Closed(var since, var state) -> "Over since " + Utc.clock(since) + ". " + state;
                     case IncidentEvent.Returned(var since) -> "The fault came back at " + Utc.clock(since) + ".";
                 });
     }

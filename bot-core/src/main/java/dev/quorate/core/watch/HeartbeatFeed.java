@@ -1,12 +1,14 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.DeadMansSwitch;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,14 +17,20 @@ final class HeartbeatFeed {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatFeed.class);
 
     private final DeadMansSwitch receiver;
-    private final Supplier<Optional<String>> whyNotObserving;
-    private final Duration retry;
+    private final Collection<Lookout> lookouts;
+    private final Predicate<ClusterName> isLateFor;
+    private final Watch.Common common;
     private volatile Optional<String> obstacle = Optional.empty();
 
-    HeartbeatFeed(DeadMansSwitch receiver, Supplier<Optional<String>> whyNotObserving, Duration retry) {
+    HeartbeatFeed(
+            DeadMansSwitch receiver,
+            Collection<Lookout> lookouts,
+            Predicate<ClusterName> isLateFor,
+            Watch.Common common) {
         this.receiver = receiver;
-        this.whyNotObserving = whyNotObserving;
-        this.retry = Collections.min(List.of(retry, receiver.interval()));
+        this.lookouts = lookouts;
+        this.isLateFor = isLateFor;
+        this.common = common;
     }
 
     /// Why the last heartbeat was not sent, as a clause. Any thread may ask.
@@ -32,7 +40,7 @@ final class HeartbeatFeed {
 
     /// Returns how soon the next round is due.
     Duration round() throws InterruptedException {
-        var now = whyNotObserving.get();
+        var now = whyNotObserving();
         if (now.isEmpty()) {
             try {
                 receiver.feed();
@@ -45,6 +53,29 @@ final class HeartbeatFeed {
                     why -> LOG.info("no heartbeat is sent: {}", why), () -> LOG.info("heartbeats are sent"));
         }
         obstacle = now;
-        return now.isPresent() ? retry : receiver.interval();
+        return now.isPresent()
+                ? Collections.min(List.of(common.settings().every(), receiver.interval()))
+                : receiver.interval();
+    }
+
+    /// Returns why the watch might miss an outage now. One cluster that is out of sight has its own call, so that
+    /// counts only if all are.
+    private Optional<String> whyNotObserving() {
+        var watched = lookouts.stream()
+                .filter(lookout -> common.settings().speaksOf(lookout.name()))
+                .toList();
+        if (!common.around().notebook().outbox().isOurs()) {
+            return Optional.of("I do not lead");
+        }
+        if (watched.isEmpty()) {
+            return Optional.of("no cluster has `watch: true`");
+        }
+        if (watched.stream().anyMatch(lookout -> !lookout.hasLooked() || isLateFor.test(lookout.name()))) {
+            return Optional.of("I have not looked at every cluster in time");
+        }
+        return watched.stream().anyMatch(Lookout::seesCluster)
+                        || watched.stream().allMatch(Lookout::isQuiet)
+                ? Optional.empty()
+                : Optional.of("I cannot see any cluster");
     }
 }

@@ -47,7 +47,7 @@ public final class IncidentAlerts {
             return List.of();
         }
         var firstFiring = calls.size() - (incident.isOpen() ? incident.calls().size() : 0);
-        var ends = incident.all(IncidentEvent.Ended.class);
+        var ends = incident.all(IncidentEvent.Closed.class);
         var link = page.map(
                 address -> address.ofCluster(incident.opened().cluster()).url());
         var annotations = annotations(incident, link);

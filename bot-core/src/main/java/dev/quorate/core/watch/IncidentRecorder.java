@@ -81,7 +81,7 @@ public final class IncidentRecorder {
         incident.entries().forEach(this::queue);
         remember(incident);
         own.ifPresent(older -> {
-            add(incident.id(), new IncidentEvent.Ended(clock.now(), "It goes on as " + older.id() + "."));
+            add(incident.id(), new IncidentEvent.Closed(clock.now(), "It goes on as " + older.id() + "."));
             remember(older);
         });
     }

@@ -71,6 +71,6 @@ record IncidentTracker(
     }
 
     Optional<Incident> end(Topic topic, Instant since, String state) {
-        return open(topic).flatMap(incident -> recorder.add(incident.id(), new IncidentEvent.Ended(since, state)));
+        return open(topic).flatMap(incident -> recorder.add(incident.id(), new IncidentEvent.Closed(since, state)));
     }
 }

@@ -18,10 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,14 +30,6 @@ import org.slf4j.LoggerFactory;
 public final class Watch implements Board, Alerts, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
-
-    /// Alerts and broken connections bring a look forward, but no closer to the last one.
-    private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
-
-    /// A look that is overdue by this much is told. The first ones have their handshakes to make.
-    private static final Duration LATE = Duration.ofSeconds(30);
-
-    private static final Duration LATE_AT_FIRST = Duration.ofMinutes(2);
 
     /// A crash loses no more of a history's figures than this, unless the bot watches hundreds of clusters.
     private static final Duration BETWEEN_SAVED_HISTORIES = Duration.ofMinutes(1);
@@ -52,7 +42,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             IncidentRecorder recorder,
             HistoryStore histories,
             Pacing pacing,
-            Executor threads,
+            ExecutorService threads,
             Set<ClusterName> withRoommates) {
 
         boolean isCrowded() {
@@ -62,11 +52,6 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         boolean sharesRoom(ClusterName cluster) {
             return withRoommates.contains(cluster);
         }
-    }
-
-    private interface Round {
-        /// Returns how soon after its beginning the next is due.
-        Duration play() throws InterruptedException;
     }
 
     private final Common common;
@@ -107,7 +92,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                 .map(pager -> new PagerFeed(pager, paging.webPage(), common))
                 .toList();
         heartbeat = paging.heartbeat()
-                .map(receiver -> new HeartbeatFeed(receiver, this::whyNotObserving, settings.every()));
+                .map(receiver -> new HeartbeatFeed(receiver, lookouts.values(), this::isLateFor, common));
         owners = new AlertOwners(watched);
         for (var cluster : watched) {
             var firstSample = common.pacing().firstSample(lookouts.size(), watched.size());
@@ -134,8 +119,8 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                         lookouts.keySet().stream().map(ClusterName::value),
                         ownTroubles.stream().map(OwnTroubles::room))
                 .collect(Collectors.toSet());
-        var ended =
-                new IncidentEvent.Ended(common.around().clock().now(), "My configuration no longer has me watch this.");
+        var ended = new IncidentEvent.Closed(
+                common.around().clock().now(), "My configuration no longer has me watch this.");
         for (var incident : recorder.recent()) {
             var isWatched = sources.contains(IncidentRecorder.source(incident.opened()));
             recorder.add(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
@@ -149,7 +134,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     /// Lets the message of this cluster show a new owner now, and not at the next regular look.
     public void lookSoon(ClusterName cluster) {
-        Optional.ofNullable(loops.get(cluster)).ifPresent(loop -> loop.woken.release());
+        Optional.ofNullable(loops.get(cluster)).ifPresent(Loop::wake);
     }
 
     /// The clusters' looks are spread evenly over the time between two of them.
@@ -159,31 +144,32 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             var loop = new Loop(
                     lookout.name().value(),
                     lookout::round,
-                    every.multipliedBy(loops.size()).dividedBy(lookouts.size()));
+                    every.multipliedBy(loops.size()).dividedBy(lookouts.size()),
+                    common);
             loops.put(lookout.name(), loop);
-            lookout.onDisconnect(loop.woken::release);
+            lookout.onDisconnect(loop::wake);
             threads.execute(loop);
         }
         if (!ownTroubles.isEmpty()) {
-            Round own = () -> {
+            Loop.Round own = () -> {
                 lookAtBot();
                 return every.dividedBy(5);
             };
-            threads.execute(new Loop("myself", own, Duration.ZERO));
+            threads.execute(new Loop("myself", own, Duration.ZERO, common));
         }
         if (!lookouts.isEmpty()) {
-            Round saving = () -> {
+            Loop.Round saving = () -> {
                 common.histories().saveDue();
                 return every;
             };
-            threads.execute(new Loop("the histories", saving, every));
+            threads.execute(new Loop("the histories", saving, every, common));
         }
         for (var pager : pagers) {
-            var loop = new Loop("the pager", pager::round, Duration.ZERO);
-            common.recorder().onChange(loop.woken::release);
+            var loop = new Loop("the pager", pager::round, Duration.ZERO, common);
+            common.recorder().onChange(loop::wake);
             threads.execute(loop);
         }
-        heartbeat.ifPresent(feed -> threads.execute(new Loop("the heartbeat", feed::round, every)));
+        heartbeat.ifPresent(feed -> threads.execute(new Loop("the heartbeat", feed::round, every, common)));
     }
 
     /// Looks at every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the next
@@ -209,27 +195,6 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         for (var room : ownTroubles) {
             room.round(this::isLateFor, pagers);
         }
-    }
-
-    /// Returns why the watch might miss an outage now. One cluster that is out of sight has its own call, so that
-    /// counts only if all are.
-    private Optional<String> whyNotObserving() {
-        var watched = lookouts.values().stream()
-                .filter(lookout -> common.settings().speaksOf(lookout.name()))
-                .toList();
-        if (!common.around().notebook().outbox().isOurs()) {
-            return Optional.of("I do not lead");
-        }
-        if (watched.isEmpty()) {
-            return Optional.of("no cluster has `watch: true`");
-        }
-        if (watched.stream().anyMatch(lookout -> !lookout.hasLooked() || isLateFor(lookout.name()))) {
-            return Optional.of("I have not looked at every cluster in time");
-        }
-        return watched.stream().anyMatch(Lookout::seesCluster)
-                        || watched.stream().allMatch(Lookout::isQuiet)
-                ? Optional.empty()
-                : Optional.of("I cannot see any cluster");
     }
 
     public boolean hasPagers() {
@@ -288,9 +253,8 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     @Override
     public Duration lag() {
-        var now = common.around().clock().elapsed();
         return loops.values().stream()
-                .map(loop -> now.minus(loop.unseenSince))
+                .map(Loop::lag)
                 .filter(Duration::isPositive)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
@@ -335,60 +299,6 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         if (common.around().notebook().outbox().isOurs()) {
             common.recorder().store();
             common.histories().saveAll();
-        }
-    }
-
-    private final class Loop implements Runnable {
-        private final String name;
-        private final Round round;
-        private final Semaphore woken = new Semaphore(0);
-        private Duration due;
-        /// When the oldest round that has not ended well was due. So a round that keeps failing shows as lag.
-        private volatile Duration unseenSince;
-
-        private volatile Duration allowance = LATE_AT_FIRST;
-
-        Loop(String name, Round round, Duration first) {
-            this.name = name;
-            this.round = round;
-            due = common.around().clock().elapsed().plus(first);
-            unseenSince = due;
-        }
-
-        boolean isLate() {
-            return common.around().clock().elapsed().minus(unseenSince).compareTo(allowance) > 0;
-        }
-
-        @Override
-        public void run() {
-            var clock = common.around().clock();
-            try {
-                while (!threads.isShutdown()) {
-                    if (woken.tryAcquire(due.minus(clock.elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
-                        woken.drainPermits();
-                    }
-                    play(clock.elapsed());
-                    clock.pause(Collections.min(
-                            List.of(LEAST_PAUSE, common.settings().every().dividedBy(10))));
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        }
-
-        private void play(Duration began) throws InterruptedException {
-            var failedBefore = !due.equals(unseenSince);
-            try {
-                due = Collections.max(List.of(
-                        began.plus(round.play()), common.around().clock().elapsed()));
-                unseenSince = due;
-                allowance = LATE;
-            } catch (RuntimeException e) {
-                due = began.plus(common.settings().every());
-                if (!failedBefore && !threads.isShutdown()) {
-                    LOG.error("the watch of {} fails, and tries again", name, e);
-                }
-            }
         }
     }
 }

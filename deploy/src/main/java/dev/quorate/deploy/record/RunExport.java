@@ -63,18 +63,14 @@ public final class RunExport {
     }
 
     /// Returns the input for `quorate record verify FILE`: every event as stored, with position, hashes and text.
-    public List<String> json() {
-        return List.of(tree().toPrettyString());
-    }
-
-    private ObjectNode tree() {
+    ObjectNode json() {
         return json(last.run(), last.digest().hex(), last.state().word(), sealed, story.lines());
     }
 
     /// Like `json`. For a run that this version cannot read, it has the reason instead of the text.
     public static ObjectNode json(SqlJournal journal, RunId run) {
         try {
-            return new RunExport(journal.entries(run), journal.sealed(run)).tree();
+            return new RunExport(journal.entries(run), journal.sealed(run)).json();
         } catch (JournalException e) {
             return asStored(journal, run, e);
         }

@@ -53,7 +53,7 @@ final class ExportTest {
         assertThat(paper().markdown())
                 .containsAll(events.stream().map(line -> "    " + line).toList());
         assertThat(unescaped(paper().html())).containsAll(events);
-        events.forEach(line -> assertThat(String.join("\n", paper().json())).contains(quoted(line)));
+        events.forEach(line -> assertThat(paper().json().toPrettyString()).contains(quoted(line)));
     }
 
     /// The store keeps the passwords to compare the host with them. So does the one export that carries its hashes.
@@ -131,7 +131,7 @@ final class ExportTest {
         var shorter = new RunExport(
                 journal.entries(RecordedRun.RUN),
                 journal.sealed(RecordedRun.RUN).subList(0, (int) end.position() - 1));
-        var cut = String.join("\n", shorter.json());
+        var cut = shorter.json().toPrettyString();
         assertThat(verified(cut, Optional.empty())).isInstanceOf(Verification.Whole.class);
         assertThat(verified(cut, Optional.of(end)))
                 .isInstanceOfSatisfying(
@@ -227,7 +227,7 @@ final class ExportTest {
     }
 
     private String json() {
-        return String.join("\n", paper().json());
+        return paper().json().toPrettyString();
     }
 
     private Verification verified(String json, Optional<Checkpoint> witness) throws IOException {

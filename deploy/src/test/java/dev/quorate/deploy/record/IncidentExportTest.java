@@ -42,13 +42,14 @@ final class IncidentExportTest {
         Incident.of(ID, BEGAN, new IncidentEvent.Opened("prod-eu", "members", List.of("console:ops"), BEGAN))
                 .with(
                         BEGAN,
-                        new IncidentEvent.Diagnosed("prod-eu is degraded.", "Its disk is full.", "Free it.", "a\n" + EVIL))
+                        new IncidentEvent.Diagnosed(
+                                "prod-eu is degraded.", "Its disk is full.", "Free it.", "a\n" + EVIL))
                 .with(BEGAN, new IncidentEvent.Called("m1", Urgency.CRITICAL, List.of("alice", "bob")))
                 .with(BEGAN.plusSeconds(300), new IncidentEvent.Reminded("m2", List.of("alice", "bob")))
                 .with(BEGAN.plusSeconds(310), new IncidentEvent.Acknowledged("carol", "unix:carol", EVIL))
                 .with(BEGAN.plusSeconds(400), new IncidentEvent.Continued())
                 .with(RecordedRun.ASKED, new IncidentEvent.PlanAsked(RecordedRun.RUN, "7f3a91c2", "replace", "alice"))
-                .with(ended, new IncidentEvent.Ended(ended, "prod-eu is healthy."))
+                .with(ended, new IncidentEvent.Closed(ended, "prod-eu is healthy."))
                 .entries()
                 .forEach(journal.incidents()::append);
     }
@@ -98,7 +99,8 @@ final class IncidentExportTest {
         assertThat(new IncidentList(journal.incidents(), RunList.Filter.ALL).lines())
                 .last()
                 .asString()
-                .containsSubsequence("2026-11-22 02:01:42Z", ID.value(), "prod-eu", "over", "carol", "Its disk is full.");
+                .containsSubsequence(
+                        "2026-11-22 02:01:42Z", ID.value(), "prod-eu", "over", "carol", "Its disk is full.");
         assertThat(List.of(
                         new RunList.Filter(RecordedRun.ASKED, Optional.empty(), 9),
                         new RunList.Filter(Instant.EPOCH, Optional.of("staging"), 9)))

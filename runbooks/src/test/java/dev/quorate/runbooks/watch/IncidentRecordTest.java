@@ -89,7 +89,7 @@ final class IncidentRecordTest {
             bot.seconds(60);
             bot.restarts();
         }
-        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Ended", "Returned", "Ended");
+        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Closed", "Returned", "Closed");
     }
 
     @Test
@@ -105,7 +105,7 @@ final class IncidentRecordTest {
 
         bot.disk.repair();
         bot.seconds(10);
-        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Ended");
+        assertThat(events()).containsExactly("Opened", "Diagnosed", "Called", "Closed");
     }
 
     @Test
@@ -117,7 +117,7 @@ final class IncidentRecordTest {
         bot.cluster().revive(2);
         bot.restarts();
         bot.seconds(10);
-        assertThat(events()).endsWith("Continued", "Ended");
+        assertThat(events()).endsWith("Continued", "Closed");
         assertThat(bot.pager.firing()).isEmpty();
     }
 
