@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A button that says a command for whoever presses it. It may ask a question, ask for a plan or take an
-/// incident. It never votes or
-/// orders: only a plan's card, which shows what is decided, has such buttons.
+/// A button that says a command for whoever presses it. It may ask a question, ask for a plan or take an incident. It
+/// never votes or orders: only a plan's card, which shows what is decided, has such buttons.
 public final class CommandButton {
     /// Discord's ids have 100 characters, four of which are our prefix. Slack's have 255.
     private static final int LONGEST = 96;

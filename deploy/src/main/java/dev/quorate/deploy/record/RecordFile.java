@@ -18,8 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Verifies the export of a run or an incident from `quorate record export --format json` against its own hashes. It
-/// reads the file once,
-/// event by event, so the file may be larger than memory.
+/// reads the file once, event by event, so the file may be larger than memory.
 public final class RecordFile {
     static final String FORMAT = "quorate-record-1";
 
