@@ -22,12 +22,11 @@ final class BuiltIn {
                     "abort PLAN:PLAN?",
                     "end a halted run, and undo the steps that can be undone",
                     new Command.Orders(Order.ABORT)),
-            Command.of("ack", "say that you are on the incident", new Command.Acks()),
+            Command.of("ack", "take the incident", new Command.Acks()),
             Command.of("quiet TIME:TIME", "call nobody for a time, as in 2h, or `off`", new Command.Quiets()),
             Command.of("status RUN:RUN?", "open plans and runs, or one of them", new Command.Questions(Kind.STATUS)),
             Command.of("brief RUN:RUN?", "what was done, and what comes next", new Command.Questions(Kind.BRIEF)),
-            Command.of(
-                    "history", "the last incidents and plans, and how they ended", new Command.Questions(Kind.HISTORY)),
+            Command.of("history", "the last incidents and plans", new Command.Questions(Kind.HISTORY)),
             Command.of(
                     "check upgrade VERSION:VERSION",
                     "whether an upgrade of etcd will work",
@@ -35,7 +34,7 @@ final class BuiltIn {
             Command.of("clusters", "the clusters of this room", new Command.Questions(Kind.CLUSTERS)),
             Command.of("page", "a link to the web page, which only you see", new Command.Questions(Kind.PAGE)),
             Command.of("approvers", "who can approve plans", new Command.Questions(Kind.APPROVERS)),
-            Command.of("whoami", "your name and groups in my configuration", new Command.Questions(Kind.WHOAMI)),
+            Command.of("whoami", "your name and groups", new Command.Questions(Kind.WHOAMI)),
             Command.of("help COMMAND:COMMAND?", "this list, or one command", new Command.Questions(Kind.HELP)));
 
     private BuiltIn() {}

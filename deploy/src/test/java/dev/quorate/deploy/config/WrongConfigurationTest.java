@@ -118,7 +118,7 @@ final class WrongConfigurationTest {
     @Test
     void a_list_or_a_word_is_no_configuration() {
         var keys = "keys: store, store-password-file, store-key-file, store-folder, store-lease, defaults, clusters,"
-                + " people, policy, chats, witness, http";
+                + " people, policy, chats, witness, http, alertmanager, heartbeat";
         assertThat(folder.complaint("- store\n")).isEqualTo("quorate.yaml:1: expected a section; write " + keys);
         assertThat(folder.complaint("quorate\n")).isEqualTo("quorate.yaml:1: expected a section; write " + keys);
     }

@@ -71,7 +71,8 @@ final class WrongValues {
                         "store:",
                         "storage:",
                         "1: storage: unknown key; write one of store, store-password-file, store-key-file,"
-                            + " store-folder, store-lease, defaults, clusters, people, policy, chats, witness, http"));
+                            + " store-folder, store-lease, defaults, clusters, people, policy, chats, witness, http,"
+                            + " alertmanager, heartbeat"));
     }
 
     static Stream<Case> ofClusters() {
@@ -345,7 +346,8 @@ final class WrongValues {
                         "chats:",
                         "chats: {}\nchat:",
                         "18: chat: unknown key; write one of store, store-password-file, store-key-file, store-folder,"
-                                + " store-lease, defaults, clusters, people, policy, chats, witness, http"));
+                            + " store-lease, defaults, clusters, people, policy, chats, witness, http, alertmanager,"
+                            + " heartbeat"));
     }
 
     static Stream<Case> ofWitnesses() {
