@@ -155,6 +155,9 @@ class MattermostTest {
         server.says("bob", "ops", "", "@quorate whoami");
         awaitTold("is bob");
         scene.settle();
+        Await.until(
+                "everything told",
+                () -> scene.store().outbox().waiting("mattermost", 0, 1).isEmpty());
         assertThat(server.told()).hasSize(1);
     }
 

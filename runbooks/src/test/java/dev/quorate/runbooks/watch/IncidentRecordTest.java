@@ -126,7 +126,8 @@ final class IncidentRecordTest {
         bot.site().etcd().slowDisks.add("10.0.1.2");
         bot.passes(Duration.ofMinutes(40));
         bot.cluster().kill(3);
-        bot.seconds(20);
+        // Long enough for a reading that only the bot's last write stores.
+        bot.seconds(50);
         var before = bot.watch().past(PROD);
         assertThat(before.events()).hasSize(2);
 
