@@ -107,9 +107,13 @@ final class Threads implements IncidentMessages.Locations {
     @Override
     public void shown(List<Long> entries, Map<String, String> messages) {
         var metadata = new HashMap<String, String>();
-        messages.forEach((id, at) -> metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : location(at)));
-        // A reply to a call, such as `ack`, then needs no mention.
-        messages.forEach((id, at) -> metadata.put(threadKey(channel, at), id));
+        messages.forEach((id, at) -> {
+            metadata.put(incidentKey(id, channel), at.isEmpty() ? "" : location(at));
+            if (!at.isEmpty()) {
+                // A reply to a call, such as `ack`, then needs no mention.
+                metadata.put(threadKey(channel, at), id);
+            }
+        });
         delivered(entries, metadata);
     }
 

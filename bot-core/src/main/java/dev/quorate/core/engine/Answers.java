@@ -241,9 +241,9 @@ final class Answers {
 
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
     private void brief(Incoming incoming, List<Progress> runs, List<RunQueue> here) {
-        var withoutPlans = status(List.of(), here) + watchRemarks(here);
+        var remarks = watchRemarks(here);
         var texts = new StringJoiner("\n\n")
-                .setEmptyValue(withoutPlans + (withoutPlans.lines().count() > 1 ? "\n" : " ")
+                .setEmptyValue(status(List.of(), here) + (remarks.isEmpty() ? " " : remarks + "\n")
                         + "Say `diagnose` to see how the cluster is.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
