@@ -95,7 +95,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
         }
         watch.incidents().store();
         var text = taken.stream().map(before -> sentence(person, before)).collect(Collectors.joining("\n"))
-                + "\nI call again only if it gets worse."
+                + "\nI call again only for a new fault."
                 + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
         notifier.tell(incoming.place(), new Notice.Answered(text));
         var opened = taken.getFirst().opened();

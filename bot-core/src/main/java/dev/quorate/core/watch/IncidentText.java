@@ -52,7 +52,7 @@ final class IncidentText {
             return "";
         }
         var before = owner.map(
-                        ack -> ack.event().person() + " took it at " + Utc.clock(ack.at()) + ", before it got worse. ")
+                        ack -> ack.event().person() + " took it at " + Utc.clock(ack.at()) + ", before this call. ")
                 .orElse("");
         var again = incident.reminders().isEmpty()
                 ? ""

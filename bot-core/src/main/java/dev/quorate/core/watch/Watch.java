@@ -120,7 +120,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                         ownTroubles.stream().map(OwnTroubles::room))
                 .collect(Collectors.toSet());
         var ended = new IncidentEvent.Closed(
-                common.around().clock().now(), "My configuration no longer has me watch this.");
+                common.around().clock().now(), "It is no longer watched, because my configuration has changed.");
         for (var incident : recorder.recent()) {
             var isWatched = sources.contains(IncidentRecorder.source(incident.opened()));
             recorder.add(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
