@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members`, `near` and `scheme`
 # A kube-apiserver that keeps its objects in the lab's etcd. It is never restarted, and compacts every ten seconds.
 
-start_apiserver() {
+start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
   local folder=$work/apiserver servers trust=()
   install -d -m 700 "$folder"
   openssl genrsa -out "$folder/accounts.key" 2048 2>/dev/null
@@ -11,7 +11,7 @@ start_apiserver() {
     # kube-apiserver knows no password for etcd. The common name of its certificate is its user.
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=root -CA "$lab/ca.pem" -CAkey "$lab/ca.key" \
       -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=clientAuth -keyout "$folder/etcd.key" -out "$folder/etcd.pem" 2>/dev/null
-    trust=(--etcd-cafile="$lab/ca.pem" --etcd-certfile="$folder/etcd.pem" --etcd-keyfile="$folder/etcd.key")
+    trust=(--etcd-cafile="$lab/ca.pem" --etcd-certfile="${1:-$folder/etcd.pem}" --etcd-keyfile="${2:-$folder/etcd.key}")
   fi
   servers=$(printf "$scheme://%s:2379," "${members[@]}")
   "$kube_apiserver" --etcd-servers="${servers%,}" "${trust[@]}" --etcd-compaction-interval=10s \

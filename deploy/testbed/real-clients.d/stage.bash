@@ -18,10 +18,18 @@ eventually() { # COMMAND...: fails if the command has not succeeded by the deadl
 }
 
 set_stage() { # CHOICE...
+  start_lab "$@"
+  start_serving
+}
+
+start_lab() { # CHOICE...
   tell "a cluster of three: $*"
   deploy_lab up 3 --flavor kubespray --suite trixie "$@" >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
   scheme=http
   [[ ! -e $lab/ca.pem ]] || scheme=https
+}
+
+start_serving() {
   : >"$work/bot.log"
   "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   await_bot $! "$work/bot.log" ' ready, '

@@ -19,6 +19,7 @@ import dev.quorate.runbooks.grow.PromoteProxy;
 import dev.quorate.runbooks.move.MoveMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.recover.RestoreCluster;
+import dev.quorate.runbooks.renew.RenewCertificates;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.replace.ReplaceMembers;
 import dev.quorate.runbooks.shrink.RemoveMember;
@@ -46,6 +47,7 @@ public final class Runbooks {
                 new Defragment(),
                 new DefragmentMember(),
                 new FreeSpace(),
+                new RenewCertificates(),
                 new StartMember(),
                 new MountDisk(),
                 new FixOwner(),

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.StartNeeds;
@@ -102,8 +103,8 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         unit.environmentFiles().stream(),
                         unit.configFile().map(HostView.ConfigFile::path).stream(),
                         certificates().values().stream(),
-                        named(unit, "ETCD_KEY_FILE", "client-transport-security.key-file").stream(),
-                        named(unit, "ETCD_PEER_KEY_FILE", "peer-transport-security.key-file").stream()))
+                        new TlsFiles(unit).named("key-file").stream(),
+                        new TlsFiles(unit).named("peer-key-file").stream()))
                 .flatMap(paths -> paths)
                 .filter(path -> path.matches(PLAIN_PATH))
                 .distinct()
@@ -181,34 +182,20 @@ record Exam(HostView.Reached host, Redaction redaction) {
         var paths = new EnumMap<Role, String>(Role.class);
         host.unit().ifPresent(unit -> {
             for (var role : Role.values()) {
-                path(role, unit).filter(ScriptArguments::isPath).ifPresent(path -> paths.put(role, path));
+                path(role, new TlsFiles(unit)).filter(ScriptArguments::isPath).ifPresent(path -> paths.put(role, path));
             }
         });
         return paths;
     }
 
-    private static Optional<String> path(Role role, UnitFacts unit) {
+    private static Optional<String> path(Role role, TlsFiles files) {
         return switch (role) {
-            case SERVER -> named(unit, "ETCD_CERT_FILE", "client-transport-security.cert-file");
-            case PEER -> named(unit, "ETCD_PEER_CERT_FILE", "peer-transport-security.cert-file");
-            case CLIENT_CA -> named(unit, "ETCD_TRUSTED_CA_FILE", "client-transport-security.trusted-ca-file");
-            case PEER_CA -> named(unit, "ETCD_PEER_TRUSTED_CA_FILE", "peer-transport-security.trusted-ca-file");
-            case API_SERVER_CLIENT -> ofKubeadm(unit, "apiserver-etcd-client.crt");
-            case HEALTHCHECK_CLIENT -> ofKubeadm(unit, "etcd/healthcheck-client.crt");
+            case SERVER -> files.named("cert-file");
+            case PEER -> files.named("peer-cert-file");
+            case CLIENT_CA -> files.named("trusted-ca-file");
+            case PEER_CA -> files.named("peer-trusted-ca-file");
+            case API_SERVER_CLIENT -> files.kubeadmFolder().map(folder -> folder + "/apiserver-etcd-client.crt");
+            case HEALTHCHECK_CLIENT -> files.kubeadmFolder().map(folder -> folder + "/etcd/healthcheck-client.crt");
         };
-    }
-
-    private static Optional<String> named(UnitFacts unit, String variable, String key) {
-        return unit.configFile().isPresent()
-                ? Optional.ofNullable(unit.configFile().get().settings().get(key))
-                : unit.onHost(variable);
-    }
-
-    /// kubeadm keeps all certificates under one folder, which can be configured.
-    private static Optional<String> ofKubeadm(UnitFacts unit, String file) {
-        var server = "etcd/server.crt";
-        return unit.onHost("ETCD_CERT_FILE")
-                .filter(path -> unit.isPod() && path.endsWith("/" + server))
-                .map(path -> path.substring(0, path.length() - server.length()) + file);
     }
 }

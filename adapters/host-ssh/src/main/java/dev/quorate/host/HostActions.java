@@ -106,6 +106,7 @@ final class HostActions {
                 ScriptArguments.isSetAside(from, to) || ScriptArguments.isSetAside(to, from)
                         ? Optional.empty()
                         : Optional.of("We only move a second manifest out of kubelet's folder and back");
+            case Action.OnCertificates certificates -> CertificateScript.fault(certificates);
             case Action.SendSnapshot sent -> notASnapshot(sent);
             case Action.RestoreData made -> notARestore(made);
             case Action.SetAside(_, var directory, var suffix) -> notAData(directory, suffix);
@@ -146,6 +147,7 @@ final class HostActions {
                         List.of(directory, name, sha256),
                         new Command.Contents(Path.of(file)),
                         Optional.empty());
+            case Action.OnCertificates certificates -> CertificateScript.command(certificates);
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData made -> Command.of(Script.RESTORE_DATA, words(made));
             case Action.UnmaskAndReload(_, var unit) -> Command.of(Script.RELOAD, unit, "lift");
@@ -224,6 +226,7 @@ final class HostActions {
                     Action.MoveManifest _,
                     Action.Mount _,
                     Action.ChangeOwner _,
+                    Action.OnCertificates _,
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,

@@ -21,6 +21,8 @@ enum Script {
     MOVE_MANIFEST("move-manifest"),
     MOUNT("mount"),
     CHANGE_OWNER("change-owner"),
+    CHANGE_CERTIFICATES("change-certificates"),
+    READ_CERTIFICATES("read-certificates"),
     RENAME_DATA("rename-data", "holders"),
     COPY_DATA("copy-data", "on-data", "holders"),
     COMMIT_LOG("commit-log", "on-data"),
@@ -79,6 +81,7 @@ enum Script {
                     MOVE_MANIFEST,
                     MOUNT,
                     CHANGE_OWNER,
+                    CHANGE_CERTIFICATES,
                     RENAME_DATA,
                     COPY_DATA,
                     COMMIT_LOG,
@@ -87,7 +90,17 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, EXAMINE, TRY, LOG_END, DATABASE_END, READ_AHEAD, JOURNAL_REST, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK,
+                    EXAMINE,
+                    READ_CERTIFICATES,
+                    TRY,
+                    LOG_END,
+                    DATABASE_END,
+                    READ_AHEAD,
+                    JOURNAL_REST,
+                    FOLLOW,
+                    READY,
+                    AFTER_ACT -> false;
         };
     }
 

@@ -2,11 +2,14 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Probe;
@@ -77,6 +80,21 @@ public final class SshHosts implements HostPort, AutoCloseable {
     @Override
     public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
         return new Exam(host, redaction).take(link(host.address()), Deadline.in(deadline));
+    }
+
+    @Override
+    public Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
+        var link = link(host.address());
+        var until = Deadline.in(deadline);
+        return host.unit()
+                .flatMap(unit -> new CertificateVisit(
+                                host.address(),
+                                new TlsFiles(unit),
+                                command -> link.run(command, until) instanceof Answer.Exited exited
+                                        ? Optional.of(exited.out())
+                                        : Optional.empty(),
+                                probes -> new HostTrial(redaction, "").run(probes, link, until))
+                        .take(peers));
     }
 
     @Override

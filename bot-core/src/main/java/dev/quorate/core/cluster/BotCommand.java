@@ -32,6 +32,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         FIX_OWNER("fix owner on"),
         FIX_PEER_URL("fix peer url of"),
         MOVE_LEADER("move leader to"),
+        RENEW_CERTIFICATES("renew certificates"),
         DIAGNOSE("diagnose"),
         HEALTH("health"),
         LOGS("logs"),
@@ -60,6 +61,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     public static final BotCommand SAVE_SNAPSHOT = of(Verb.SAVE_SNAPSHOT, "");
     public static final BotCommand DEFRAGMENT = of(Verb.DEFRAGMENT_CLUSTER, "");
     public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");
+    public static final BotCommand RENEW_CERTIFICATES = of(Verb.RENEW_CERTIFICATES, "");
     public static final BotCommand RESTORE_LATEST = of(Verb.RESTORE_CLUSTER, "latest");
     public static final BotCommand DIAGNOSE = of(Verb.DIAGNOSE, "");
     public static final BotCommand HEALTH = of(Verb.HEALTH, "");

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The certificates of one file or one handshake: a leaf and what links it to its authority, or a bundle of
@@ -26,6 +28,8 @@ public record CertificateChain(List<X509Certificate> all) {
     private static final String FOR_ANYTHING = "2.5.29.37.0";
     private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
     private static final String FOR_CLIENTS = "1.3.6.1.5.5.7.3.2";
+    private static final int LONGEST_NAME = 80;
+    private static final Pattern COMMON_NAME = Pattern.compile("(?:^|,)CN=([^,]+)");
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
 
@@ -65,6 +69,40 @@ public record CertificateChain(List<X509Certificate> all) {
 
     public String subject() {
         return leaf().getSubjectX500Principal().getName();
+    }
+
+    public Optional<String> commonName() {
+        return COMMON_NAME.matcher(subject()).results().findFirst().map(found -> found.group(1));
+    }
+
+    /// Makes a name that others have chosen fit to stand in a sentence.
+    public static String printable(String name) {
+        var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
+        return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
+    }
+
+    /// Tells these certificates from all others.
+    String signatures() {
+        return all.stream()
+                .map(one -> HexFormat.of().formatHex(one.getSignature()))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Says what etcd or its clients refuse in a chain whose signatures are right.
+    Optional<String> flaw() {
+        var keyUsage = leaf().getKeyUsage();
+        if (keyUsage != null && !keyUsage[0]) {
+            return Optional.of("lacks the key usage digitalSignature");
+        }
+        var signed = all.stream()
+                .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
+                .toList();
+        if (signed.stream().anyMatch(one -> one.getSigAlgName().matches("(SHA1|MD5)with.*"))) {
+            return Optional.of("is signed with SHA-1 or MD5");
+        }
+        return signed.stream().anyMatch(one -> !one.equals(leaf()) && one.getBasicConstraints() < 0)
+                ? Optional.of("is followed by a certificate that is no authority")
+                : Optional.empty();
     }
 
     public String issuer() {

@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// What the bot is configured to show to a cluster, as far as it is no secret.
 public record Credentials(Optional<Pem> authority, Optional<Identity> identity, Optional<String> user) {
@@ -12,11 +11,7 @@ public record Credentials(Optional<Pem> authority, Optional<Identity> identity, 
     public record Pem(String path, Optional<CertificateChain> content) {
         /// Without a login, etcd takes the common name of a client's certificate for the user.
         public Optional<String> commonName() {
-            return content.flatMap(chain -> Pattern.compile("(?:^|,)CN=([^,]+)")
-                            .matcher(chain.subject())
-                            .results()
-                            .findFirst())
-                    .map(found -> found.group(1));
+            return content.flatMap(CertificateChain::commonName);
         }
     }
 

@@ -77,6 +77,9 @@ public enum Distribution {
         if (Set.of("start-member", "mount-disk", "fix-owner").contains(runbook)) {
             return "Repair that node by hand, and start its service there. etcd starts with it.";
         }
+        if (runbook.equals("renew-certificates")) {
+            return "It makes etcd's certificates itself. Rotate them as its manual says.";
+        }
         if (!quorum) {
             return "If most members are gone for good: "
                     + using(runbook.equals("restore-cluster") ? restore : recovery);

@@ -9,7 +9,12 @@ import java.util.Optional;
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
 
 public record Examination(
-        Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past, Duration lostLately) {
+        Map<Address, HostExam> hosts,
+        Map<Url, Vitals> endpoints,
+        List<OpenRun> runs,
+        Past past,
+        Duration lostLately,
+        ClusterCertificates certificates) {
 
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
@@ -31,16 +36,29 @@ public record Examination(
         this(hosts, endpoints, runs, past, Duration.ZERO);
     }
 
+    public Examination(
+            Map<Address, HostExam> hosts,
+            Map<Url, Vitals> endpoints,
+            List<OpenRun> runs,
+            Past past,
+            Duration lostLately) {
+        this(hosts, endpoints, runs, past, lostLately, ClusterCertificates.NONE);
+    }
+
+    public Examination with(ClusterCertificates read) {
+        return new Examination(hosts, endpoints, runs, past, lostLately, read);
+    }
+
     public Examination slowedBy(Duration lost) {
-        return new Examination(hosts, endpoints, runs, past, lost);
+        return new Examination(hosts, endpoints, runs, past, lost, certificates);
     }
 
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past, lostLately);
+        return new Examination(hosts, endpoints, open, past, lostLately, certificates);
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered, lostLately);
+        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates);
     }
 
     /// The one run that holds the cluster, if there is one.

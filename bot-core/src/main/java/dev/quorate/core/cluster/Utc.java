@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -16,6 +17,10 @@ public final class Utc {
 
     public static String clock(Instant at) {
         return CLOCK.format(at);
+    }
+
+    public static String date(Instant at) {
+        return LocalDate.ofInstant(at, ZoneOffset.UTC).toString();
     }
 
     public static String day(Instant at) {

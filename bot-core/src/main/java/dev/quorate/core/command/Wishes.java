@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the plan that somebody describes in their own words. A rule must match a whole clause: one word that it does
-/// not know, as in `replace the certificate on node2`, and no plan is offered.
+/// not know, as in `replace the disk on node2`, and no plan is offered.
 record Wishes(Sentence sentence, Replies replies) {
     /// `could you`, `we need to`, `how do I`. Neither `not` nor `should` is among them.
     private static final String OPENING = "(?:(?:can|i|is to|is can|need|to|how|do|help|thanks|state) )*";
@@ -44,6 +44,10 @@ record Wishes(Sentence sentence, Replies replies) {
             new Rule("mount (?:db )?disk " + HOST, Verb.MOUNT_DISK),
             new Rule("(?:fix owner|chown)(?: on)?(?: db)?(?: dir| directory)? " + HOST, Verb.FIX_OWNER),
             new Rule("(?:fix|upgrade|transfer) member url " + HOST, Verb.FIX_PEER_URL),
+            new Rule(
+                    "(?:renew|rotate|replace|upgrade) (?:(?:all|etcd|expired|trouble|member|members) )*certificate(?:"
+                            + " (?:on|all|etcd|members?|@\\d+))*",
+                    Verb.RENEW_CERTIFICATES),
             new Rule("recover (?:etcd )?(?:on|with) " + HOST, Verb.RECOVER_CLUSTER),
             new Rule(
                     "(?:take |start )?(?:etcd |db )?snapshot(?: take)?(?: on)?(?: etcd| db)?(?: first| before .*)?",
@@ -177,10 +181,6 @@ record Wishes(Sentence sentence, Replies replies) {
         }
         if (is(clause, "reboot(?: .*)?")) {
             return Optional.of(replies.cannot("I do not reboot hosts or shut them down.", sentence.member()));
-        }
-        if (is(clause, "(?:renew|replace|upgrade) (?:\\S+ ){0,2}certificate(?: .*)?")) {
-            return Optional.of(replies.cannot(
-                    "I do not renew certificates. I can tell you which file has expired.", sentence.member()));
         }
         return Optional.empty();
     }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -124,7 +123,7 @@ final class BotCertificates implements Detector {
                     var name = "My own certificate " + identity.certificate().path();
                     if (chain.until().isBefore(seen.at())) {
                         return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
-                                .curedBy(renewal(identity, seen)));
+                                .curedBy(OwnCertificateRenewal.of(identity, seen)));
                     }
                     return chain.from().isAfter(seen.at())
                             ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
@@ -162,7 +161,7 @@ final class BotCertificates implements Detector {
                                 "etcd refuses my own certificate "
                                         + identity.certificate().path() + ". " + why(chain, wanted, own))
                         .shownBy(asks)
-                        .curedBy(renewal(identity, seen)));
+                        .curedBy(OwnCertificateRenewal.of(identity, seen)));
     }
 
     private static String why(CertificateChain chain, List<String> wanted, Credentials own) {
@@ -220,21 +219,5 @@ final class BotCertificates implements Detector {
                 .flatMap(member ->
                         member.vitals().clientPort() instanceof Contact.Tls tls ? Stream.of(tls) : Stream.empty())
                 .toList();
-    }
-
-    static Cure renewal(Credentials.Identity identity, ClusterState seen) {
-        var files = identity.certificate().path() + " and " + identity.keyPath() + " on my machine. I need no restart.";
-        return Patient.all(seen).stream()
-                .filter(member ->
-                        member.unit().filter(HostView.UnitFacts::isPod).isPresent())
-                .findFirst()
-                .<Cure>map(member -> new Cure.ByHand(
-                        "Have etcd's CA sign a new client certificate for me. If I use a copy of kubeadm's, renew that"
-                                + " on "
-                                + member.host()
-                                + ", and copy /etc/kubernetes/pki/etcd/healthcheck-client.crt and .key to " + files,
-                        "kubeadm certs renew etcd-healthcheck-client"))
-                .orElseGet(() -> new Cure.ByHand(
-                        "Have etcd's CA sign a new client certificate, and put it and its key into " + files));
     }
 }

@@ -1,10 +1,13 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -14,20 +17,19 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Certificates that have expired, will soon, or are not valid yet.
 final class CertificateDates implements Detector {
-    private static final String RENEW =
-            "Renew it, with `kubeadm certs renew` where kubeadm made it. etcd reads it without a restart.";
+    private static final String RENEW = "`renew certificates`. etcd needs no restart.";
 
     static final Code EXPIRED = new Code(
             "certificate-expired",
@@ -50,9 +52,6 @@ final class CertificateDates implements Detector {
             "None yet.",
             "A certificate of a member or of the bot expires within 30 days.",
             RENEW);
-
-    private static final Duration SOON = Duration.ofDays(30);
-    private static final String KUBEADM_FOLDER = "/etc/kubernetes/pki/";
 
     @Override
     public List<Code> codes() {
@@ -88,6 +87,16 @@ final class CertificateDates implements Detector {
         }
         found.addAll(own(seen));
         return found;
+    }
+
+    /// Finds an authority that has expired, with only the cure for that.
+    static Optional<Finding> expiredAuthority(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .flatMap(member -> UsedCertificate.of(member).values().stream()
+                        .filter(used ->
+                                used.isAuthority() && used.facts().until().isBefore(seen.at()))
+                        .map(authority -> expired(member, List.of(authority))))
+                .findFirst();
     }
 
     private static Finding expired(Patient member, List<UsedCertificate> expired) {
@@ -151,13 +160,23 @@ final class CertificateDates implements Detector {
     private static Cure ofLeaves(Patient member, List<UsedCertificate> old) {
         var host = member.host();
         var issuer = old.getFirst().chain().map(CertificateChain::issuer).orElse("");
-        var kubeadm = old.stream().allMatch(used -> used.name().startsWith(KUBEADM_FOLDER));
-        if (kubeadm || (!old.getFirst().isFile() && issuer.equals("CN=etcd-ca"))) {
+        if (member.unit().isPresent() && Distribution.signing(issuer).isEmpty()) {
+            return new Cure.Command(
+                    member.unit()
+                                    .map(TlsFiles::new)
+                                    .flatMap(TlsFiles::kubeadmFolder)
+                                    .isPresent()
+                            ? "Renew etcd's certificates with kubeadm, one node at a time."
+                            : "Renew them with your `renew-command`, or with new files that you have put beside the"
+                                    + " old ones.",
+                    BotCommand.RENEW_CERTIFICATES);
+        }
+        if (issuer.equals("CN=etcd-ca")) {
             var lines = new ArrayList<String>();
             old.forEach(used -> used.kubeadmName().ifPresent(name -> lines.add("kubeadm certs renew " + name)));
             lines.add("kubeadm certs check-expiration");
             return new Cure.ByHand(
-                    (kubeadm ? "Renew on " : "If kubeadm made this node, renew on ") + host + " as root. etcd needs no"
+                    "If kubeadm made this node, renew on " + host + " as root. etcd needs no"
                             + " restart. The last line shows what else of Kubernetes is due.",
                     lines);
         }
@@ -189,7 +208,7 @@ final class CertificateDates implements Detector {
                                         "My own certificate "
                                                 + mine.certificate().path()
                                                 + ends(until, seen))
-                                .curedBy(BotCertificates.renewal(mine, seen))));
+                                .curedBy(OwnCertificateRenewal.of(mine, seen))));
         var authority = CertificateEnd.authorityOfTheBot(seen)
                 .filter(ca -> isDue(ca.notAfter(), seen))
                 .map(ca -> EXPIRING.at(
@@ -216,11 +235,11 @@ final class CertificateDates implements Detector {
     }
 
     private static boolean isDue(Instant until, ClusterState seen) {
-        return until.isBefore(seen.at().plus(SOON));
+        return until.isBefore(seen.at().plus(ClusterCertificates.DUE));
     }
 
     private static boolean isSoon(Instant until, ClusterState seen) {
-        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(SOON));
+        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(ClusterCertificates.DUE));
     }
 
     private static List<UsedCertificate> where(Collection<UsedCertificate> all, Predicate<Symptoms.Certificate> test) {

@@ -1,13 +1,13 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.CertificateChain;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
 /// Numbers, lists and foreign names as they stand in a finding.
 public final class Figures {
-    private static final int LONGEST_NAME = 80;
 
     private Figures() {}
 
@@ -33,8 +33,7 @@ public final class Figures {
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
     public static String foreign(String name) {
-        var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
-        return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
+        return CertificateChain.printable(name);
     }
 
     /// Returns a path as one word of a shell command.

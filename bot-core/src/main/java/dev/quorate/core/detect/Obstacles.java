@@ -62,6 +62,11 @@ public final class Obstacles {
         return Stream.concat(own, certificates).findFirst().or(() -> StaleCertificates.against(host, seen));
     }
 
+    /// What no new certificate of a member would cure.
+    public static Optional<Finding> toRenew(ClusterState seen) {
+        return CertificateDates.expiredAuthority(seen).or(() -> StaleCertificates.replacedAuthority(seen));
+    }
+
     /// What a change of members would not cure, or would hide.
     public static Optional<Finding> inCluster(ClusterState seen) {
         return Stream.of(new RunningBesideDisk(), new Quota())

@@ -14,6 +14,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.CertificateCheck;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -74,6 +75,24 @@ final class StaleCertificates implements Detector {
                         .meaning("It would reject " + host + " after a restart.")
                         .curedBy(new Cure.ByHand("Put the old certificates back, and both CAs into each member's CA"
                                 + " file. Restart the members, and only then exchange their certificates.")));
+    }
+
+    /// Finds a member whose CA file was replaced as a whole. Its files may agree with each other, and etcd does not.
+    static Optional<Finding> replacedAuthority(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .flatMap(member -> UsedCertificate.of(member).values().stream()
+                        .filter(ca -> ca.isAuthority()
+                                && ca.chain()
+                                        .filter(bundle -> unread(member, ca).containsAll(bundle.each()))
+                                        .isPresent())
+                        .map(ca -> STALE.on(
+                                        member.host(),
+                                        "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".")
+                                .meaning(CertificateCheck.NO_NEW_AUTHORITY + ".")
+                                .curedBy(new Cure.ByHand(
+                                        "If the old CA is still valid, put it back. If you have signed it"
+                                                + " again with its own key, restart one member after the other."))))
+                .findFirst();
     }
 
     private static boolean hasOneAuthorityFile(Patient member) {

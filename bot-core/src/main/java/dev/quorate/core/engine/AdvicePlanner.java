@@ -63,8 +63,10 @@ final class AdvicePlanner implements Planner {
     private boolean canTell(Runbook runbook, ClusterState seen) {
         // Without a login, a runbook answers with the commands to type. That is its plan, although it is a refusal.
         var printsCommands = runbook.touchesMembers() && seen.hosts().stream().allMatch(Planning::hasNoLogin);
-        var lacksUsage = reader.isEmpty() && runbook.details().contains(Detail.USAGE);
-        return !printsCommands && !lacksUsage;
+        var lacksFacts = reader.isEmpty()
+                && (runbook.details().contains(Detail.USAGE)
+                        || runbook.details().contains(Detail.RENEWAL));
+        return !printsCommands && !lacksFacts;
     }
 
     private Optional<Planned> planned(Runbook runbook, BotCommand command, ClusterState seen) {

@@ -463,10 +463,19 @@ final class StepRunner implements AutoCloseable {
                 .count();
         var sources = seen.endpoints().size() + " endpoints and " + visited + (visited == 1 ? " host" : " hosts");
         var evidence = new Evidence(seen.at(), sources, looks.age());
-        var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0);
+        var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
         comeback.proven(ledger.progress(run), seen);
         reboots.proven();
         return go(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
+    }
+
+    /// A renewal also asks the members from their own hosts, where the bot's certificate plays no part.
+    private Quorum quorumOnHosts(ClusterState seen) {
+        var voters = plan.start().quorum().voters();
+        var quorum = new Quorum(
+                voters,
+                Math.min(voters, seen.exam().certificates().healthyHosts().size()));
+        return quorum.holds() ? quorum : new Quorum(0, 0);
     }
 
     /// Returns a look without drift, one that shows a reboot, or the last look if the drift did not go away.

@@ -20,6 +20,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         HAND_OVER("Hand over"),
         STOP("Stop"),
         REPAIR("Repair"),
+        RENEW("Renew"),
         COMPACT("Drop history"),
         DEFRAGMENT("Shrink"),
         DISARM("Disarm"),
@@ -140,7 +141,8 @@ public record Phase(String name, Optional<String> host, int first, int last) {
     /// `now` is the aim of the step before. `next` is the first step from here on that names a phase.
     private static Aim aim(StepLabel step, Optional<Aim> now, Optional<StepLabel> next) {
         var served = next.filter(later -> later.host().equals(step.host()))
-                .filter(later -> later.part() != Part.BACK_UP && later.part() != Part.RESTORE)
+                .filter(later ->
+                        later.part() != Part.BACK_UP && later.part() != Part.RESTORE && later.part() != Part.RENEW)
                 .map(later -> aim(later, Optional.empty(), Optional.empty()));
         var going = now.filter(aim -> aim.host().equals(step.host()));
         return switch (step.part()) {
@@ -150,6 +152,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
             case DISARM -> new Aim(Purpose.DISARM);
             case REPAIR -> new Aim(Purpose.REPAIR);
             case RESTORE -> new Aim(Purpose.RESTORE);
+            case RENEW -> new Aim(Purpose.RENEW, step.host());
             case TAKE_OUT -> new Aim(Purpose.TAKE_OUT, step.host());
             case JOIN -> new Aim(Purpose.JOIN, step.host());
             case ALONE -> new Aim(Purpose.ALONE, step.host());

@@ -3,6 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
@@ -10,7 +11,6 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.SpaceCheck;
-import dev.quorate.core.plan.Step;
 import java.util.Optional;
 
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
@@ -18,13 +18,14 @@ import java.util.Optional;
 ///
 /// - `host`: where the step works, if the words do not say it
 record StepLabel(String words, Part part, Optional<String> host) {
-    /// The first five give a phase its name. The others belong to the phase around them.
+    /// The first six give a phase its name. The others belong to the phase around them.
     enum Part {
         BACK_UP,
         TAKE_OUT,
         JOIN,
         ALONE,
         RESTORE,
+        RENEW,
         HAND_OVER,
         REPAIR,
         COMPACT,
@@ -37,7 +38,7 @@ record StepLabel(String words, Part part, Optional<String> host) {
         LOOK;
 
         boolean namesPhase() {
-            return compareTo(RESTORE) <= 0;
+            return compareTo(RENEW) <= 0;
         }
     }
 
@@ -46,7 +47,7 @@ record StepLabel(String words, Part part, Optional<String> host) {
     static StepLabel of(Plan plan, int number) {
         var step = plan.step(number);
         return switch (step.action()) {
-            case Action.Look _ -> look(step);
+            case Action.Look _ -> look(plan, number);
             case Action.SaveSnapshot save ->
                 anywhere("Snapshot from " + save.endpoint().host(), Part.BACK_UP);
             case Action.MoveLeader move
@@ -77,6 +78,11 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case Action.BackUpData on -> at(on, "Back up its v2 data", Part.BACK_UP);
             case Action.Mount on -> at(on, "Mount " + on.directory(), Part.REPAIR);
             case Action.ChangeOwner on -> at(on, "Give its data to " + on.owner(), Part.REPAIR);
+            case Action.RenewWithKubeadm on -> at(on, "Run kubeadm", Part.RENEW);
+            case Action.RenewWithCommand on -> at(on, "Run the command", Part.RENEW);
+            case Action.DiscardCertificates on -> at(on, "Remove the new files", Part.RENEW);
+            case Action.InstallCertificates on -> at(on, "Put them in place", Part.RENEW);
+            case Action.RestoreCertificates on -> at(on, "Put the old files back", Part.RENEW);
             case Action.PutBack on -> at(on, "Put its data back", Part.PREPARE);
             case Action.WriteDropIn on -> at(on, "Write its settings", Part.PREPARE);
             case Action.WriteSettings on -> at(on, "Write its settings", Part.PREPARE);
@@ -98,7 +104,8 @@ record StepLabel(String words, Part part, Optional<String> host) {
     }
 
     /// A step that only looks is named after its proof. One that is not listed here keeps its title.
-    private static StepLabel look(Step step) {
+    private static StepLabel look(Plan plan, int number) {
+        var step = plan.step(number);
         return switch (step.after()) {
             case ClusterCheck.CaughtUp _, RestartCheck.Steady _ -> anywhere("Catch up", Part.LOOK);
             case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> anywhere("Check health", Part.LOOK);
@@ -106,12 +113,25 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> anywhere("Try a write", Part.LOOK);
             case DataCheck.SameData _ -> anywhere("Compare all members' data", Part.LOOK);
             case HostCheck.RestartsFromLog check -> at(check.host().value(), "Check the next restart", Part.LOOK);
+            case CertificateCheck.NewFilesFit check -> at(check.host().value(), "Check the new files", Part.RENEW);
+            case CertificateCheck.ReplacedFit check -> at(check.host().value(), "Check its files", Part.RENEW);
+            case CertificateCheck.Served check ->
+                at(
+                        check.host().value(),
+                        "Try new connections",
+                        endsRenewal(plan, number, check) ? Part.RENEW : Part.LOOK);
             default -> anywhere(step.title(), Part.LOOK);
         };
     }
 
     private static boolean ledAtFirst(Plan plan, MemberId member) {
         return member.hex().equals(plan.fingerprint().facts().get("leader"));
+    }
+
+    private static boolean endsRenewal(Plan plan, int number, CertificateCheck.Served check) {
+        var before = of(plan, number - 1);
+        return before.part() == Part.RENEW
+                && before.host().equals(Optional.of(check.host().value()));
     }
 
     private static boolean endsRemoval(Plan plan, int number) {

@@ -160,6 +160,11 @@ public final class HaltedRunText {
         if (kept.isEmpty() && !running.isEmpty() && !LoneMemberText.wasStarted(progress)) {
             return "etcd keeps running on " + running + ", with all writes made since its start. The rest was undone.";
         }
+        var renewed = renewedForGood(progress);
+        if (kept.isEmpty() && !renewed.isEmpty()) {
+            return "The new certificates stay on " + renewed
+                    + ", because the old ones have expired. The rest was undone.";
+        }
         if (kept.isEmpty() && LoneMemberText.wasStarted(progress)) {
             return "The backup is restored. It lacks any writes made while the member ran alone.";
         }
@@ -176,6 +181,15 @@ public final class HaltedRunText {
                 .filter(step -> step.risk() == Risk.DISASTER && step.undo() instanceof Undo.NotNeeded)
                 .filter(step -> step.effects().starts().isPresent())
                 .map(Step::target)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String renewedForGood(Progress progress) {
+        return progress.request().plan().steps().stream()
+                .limit(progress.verified())
+                .filter(step -> step.undo() instanceof Undo.NotNeeded)
+                .flatMap(step -> step.action().as(Action.InstallCertificates.class).stream())
+                .map(install -> install.host().value())
                 .collect(Collectors.joining(", "));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
@@ -37,7 +38,8 @@ public final class Summary {
                         + PausesText.of(progress.request().plan(), entries) + quorum,
                 SetAsideText.of(progress.request().plan(), entries)
                         + SetAsideText.stranded(progress.request().plan())
-                        + full(verified)
+                        + certificates(progress.request().plan(), verified)
++ full(verified)
                         + afterwards(progress.request().plan())
                         + endpoints(progress.request().plan())
                         + upgrade(progress.request().plan())
@@ -51,6 +53,14 @@ public final class Summary {
         return plan.typedRemarks()
                 .words(Remark.Kind.AFTERWARDS)
                 .map(" "::concat)
+                .collect(Collectors.joining());
+    }
+
+    /// Only the run knows when the certificates end that a program has made.
+    private static String certificates(Plan plan, List<RunEvent.Verified> verified) {
+        return verified.stream()
+                .filter(one -> plan.step(one.mark().step()).after() instanceof CertificateCheck.NewInPlace)
+                .map(one -> " " + Sentences.capital(one.proof()) + ".")
                 .collect(Collectors.joining());
     }
 

@@ -169,6 +169,10 @@ public record DatabaseLook(ClusterReader cluster) {
         var all = new HashMap<>(seen.exam().endpoints());
         read.forEach(one -> all.put(one.getKey(), one.getValue()));
         return seen.with(new Examination(
-                seen.exam().hosts(), all, seen.exam().runs(), seen.exam().past()));
+                        seen.exam().hosts(),
+                        all,
+                        seen.exam().runs(),
+                        seen.exam().past())
+                .with(seen.exam().certificates()));
     }
 }

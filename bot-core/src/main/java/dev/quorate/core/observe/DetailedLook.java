@@ -1,6 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.DataCheck;
@@ -64,6 +65,12 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         }
         if (wanted.contains(Detail.CERTIFICATES)) {
             closer = new EndpointExams(cluster, clock).withCertificates(closer);
+        }
+        if (wanted.contains(Detail.ELECTION) && closer.health() instanceof ClusterHealth.NoQuorum) {
+            closer = new StoredData(cluster, clock).anewForElection(closer);
+        }
+        if (wanted.contains(Detail.RENEWAL)) {
+            closer = new CertificateLook(cluster).in(closer);
         }
         if (wanted.contains(Detail.DATABASES)) {
             closer = new DatabaseLook(cluster).sampled(closer);

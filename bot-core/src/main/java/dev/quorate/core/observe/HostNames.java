@@ -170,7 +170,8 @@ public final class HostNames {
                         .toList(),
                 configured.rooms(),
                 configured.id(),
-                configured.manager());
+                configured.manager(),
+                configured.renewalCommand());
         return new Table(Map.copyOf(names), inventory, endpoints, logins);
     }
 

@@ -40,6 +40,18 @@ public record StoredData(ClusterReader cluster, Clock clock) {
         return in(seen, new InUse(cluster.hosts(), true));
     }
 
+    /// Like `forElection`, for a look that may have the databases of running members without their logs.
+    ClusterState anewForElection(ClusterState seen) throws InterruptedException {
+        var unread = seen;
+        for (var host : seen.hosts()) {
+            unread = changed(
+                    unread,
+                    host.address(),
+                    data -> data.end().isEmpty() && !data.damaged() ? data.with(Optional.empty()) : data);
+        }
+        return forElection(unread);
+    }
+
     private ClusterState in(ClusterState seen, InUse running) throws InterruptedException {
         var read = running.in(new Logs(cluster.hosts()).in(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();

@@ -14,6 +14,8 @@ import dev.quorate.core.plan.Effects.Via;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// What a step does, as a value. Every parameter is fixed when the plan is made. Only the id of a member that the plan
@@ -411,6 +413,64 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
+
+    /// Works on a member's keys and certificates. A new file lies beside its old one as `FILE.new` until it is put in
+    /// place, and the old one is then kept as `FILE.suffix`.
+    sealed interface OnCertificates extends OnHost {
+        List<String> files();
+
+        String suffix();
+
+        @Override
+        default Effects effects() {
+            return Effects.ofCertificates(this, new Change.None());
+        }
+    }
+
+    /// Have kubeadm make new files for those in its `folder`.
+    record RenewWithKubeadm(Address host, List<String> files, String suffix, String folder) implements OnCertificates {
+        public RenewWithKubeadm {
+            files = List.copyOf(files);
+        }
+    }
+
+    /// Have the operator's command make new files. What it writes into the files themselves is moved to `FILE.new`.
+    record RenewWithCommand(
+            Address host, List<String> files, String suffix, String command, SortedMap<String, String> variables)
+            implements OnCertificates {
+        public RenewWithCommand {
+            files = List.copyOf(files);
+            variables = new TreeMap<>(variables);
+        }
+    }
+
+    /// Undoes a renewal: removes the new files.
+    record DiscardCertificates(Address host, List<String> files, String suffix) implements OnCertificates {
+        public DiscardCertificates {
+            files = List.copyOf(files);
+        }
+    }
+
+    /// Put the new files in place. `rejoins` is the peer URL of a member that only its old ones keep out.
+    record InstallCertificates(Address host, List<String> files, String suffix, Optional<Url> rejoins)
+            implements OnCertificates {
+        public InstallCertificates {
+            files = List.copyOf(files);
+        }
+
+        @Override
+        public Effects effects() {
+            return Effects.ofCertificates(
+                    this, rejoins.<Change>map(Change.Start::new).orElseGet(Change.None::new));
+        }
+    }
+
+    /// Undoes InstallCertificates.
+    record RestoreCertificates(Address host, List<String> files, String suffix) implements OnCertificates {
+        public RestoreCertificates {
+            files = List.copyOf(files);
         }
     }
 

@@ -73,7 +73,7 @@ final class Canonical {
             }
             case HostCheck.RestartsFromLog restarts -> settings(restarts.settings());
             case RecoveryCheck.StartedWith started -> settings(started.settings());
-            case SpaceCheck _ -> {}
+            case SpaceCheck _, CertificateCheck _ -> {}
             case Check.Anything _,
                     CureCheck _,
                     RestartCheck _,

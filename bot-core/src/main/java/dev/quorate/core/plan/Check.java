@@ -7,7 +7,15 @@ import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
 public sealed interface Check
-        permits Check.Anything, ClusterCheck, CureCheck, DataCheck, HostCheck, RecoveryCheck, RestartCheck, SpaceCheck {
+        permits Check.Anything,
+                CertificateCheck,
+                ClusterCheck,
+                CureCheck,
+                DataCheck,
+                HostCheck,
+                RecoveryCheck,
+                RestartCheck,
+                SpaceCheck {
     /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
     /// because a digest covers `HashedWords` instead.
     String words();

@@ -74,7 +74,7 @@ public final class Commands {
                 run.units().stream()
                         .map(unit -> show(run.host(), forTwoShells(unit), "ActiveState"))
                         .toList();
-            case CureCheck.OwnedBy _ -> List.of();
+            case CureCheck.OwnedBy _, CertificateCheck _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);
@@ -217,6 +217,7 @@ public final class Commands {
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
                 List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
             case Action.RestoreData made -> restore(made);
+            case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }
 

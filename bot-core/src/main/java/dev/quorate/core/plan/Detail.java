@@ -31,5 +31,9 @@ public enum Detail {
     VITALS,
 
     /// For planning: the hashes of the healthy voters, also while another voter is down.
-    HASHES_IF_DEGRADED
+    HASHES_IF_DEGRADED,
+    /// For a renewal: each host's certificate files, the new ones beside them, and what its ports show.
+    RENEWAL,
+    /// Without a quorum, where the log of each member ends, also while it runs.
+    ELECTION
 }

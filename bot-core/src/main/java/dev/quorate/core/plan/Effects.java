@@ -119,6 +119,15 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         return ofUnit(host, new Change.None(), pace, new Lifecycle.Untouched(), needs);
     }
 
+    /// etcd reads its certificates at each handshake, so its process is left alone.
+    static Effects ofCertificates(Action.OnCertificates action, Change quorum) {
+        var folders = action.files().stream()
+                .map(file -> new Probe.Directory(action.host(), folderOf(file)))
+                .distinct();
+        return ofUnit(action.host(), quorum, Pace.PROMPT, new Lifecycle.Untouched(), folders.toArray(Need[]::new))
+                .explaining();
+    }
+
     /// The effects of masking and stopping a unit.
     static Effects ofFence(Address host, Change quorum) {
         return ofUnit(

@@ -17,6 +17,7 @@ final class HashedWords {
             case SpaceCheck _ -> "";
             case RestartCheck _ -> "";
             case CureCheck _ -> "";
+            case CertificateCheck _ -> "";
         };
     }
 

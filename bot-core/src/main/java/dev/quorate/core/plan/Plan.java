@@ -184,6 +184,10 @@ public record Plan(
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
+    public boolean renewsCertificates() {
+        return steps.stream().anyMatch(step -> step.after() instanceof CertificateCheck);
+    }
+
     /// Whether the plan only removes what an earlier one left, so that its ask can be planned afterwards.
     public boolean onlyClears() {
         return steps.getLast().after() instanceof HostCheck.Cleared;

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartTrial;
-import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.TlsFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -127,25 +127,18 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
 
     /// etcd does not open the files for its clients unless it serves them with TLS.
     private Stream<Port> ports() {
-        var clients = UnitUrls.of(unit, "ETCD_LISTEN_CLIENT_URLS");
-        var isPlain = !clients.isEmpty()
-                && clients.stream().allMatch(url -> url.scheme().equals("http"));
+        var isPlain = new TlsFiles(unit).isPlain("ETCD_LISTEN_CLIENT_URLS");
         return isWrapped()
                 ? Stream.empty()
-                : Stream.concat(
-                        isPlain ? Stream.empty() : Stream.of(port("", "client")), Stream.of(port("peer-", "peer")));
+                : Stream.concat(isPlain ? Stream.empty() : Stream.of(port("")), Stream.of(port("peer-")));
     }
 
-    private Port port(String prefix, String side) {
+    private Port port(String prefix) {
+        var files = new TlsFiles(unit);
         return new Port(
-                file(prefix, side, "cert-file"), file(prefix, side, "key-file"), file(prefix, side, "trusted-ca-file"));
-    }
-
-    private Optional<String> file(String prefix, String side, String name) {
-        return unit.configFile()
-                .map(file -> Optional.ofNullable(file.settings().get(side + "-transport-security." + name)))
-                .orElseGet(() -> unit.onHost(EtcdCommand.variable(prefix + name)))
-                .filter(path -> path.startsWith("/"));
+                files.named(prefix + "cert-file"),
+                files.named(prefix + "key-file"),
+                files.named(prefix + "trusted-ca-file"));
     }
 
     /// A wrapper may start etcd in a container of its own, where the paths mean other files.

@@ -2,11 +2,13 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,11 @@ public interface ForwardingHostReader extends HostReader {
     @Override
     default Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
         return hosts().examine(host, deadline);
+    }
+
+    @Override
+    default Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
+        return hosts().readCertificates(host, peers, deadline);
     }
 
     @Override

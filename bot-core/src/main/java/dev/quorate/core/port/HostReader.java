@@ -2,11 +2,13 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +26,13 @@ public interface HostReader {
     /// Reads in one visit what may explain a fault of the etcd that this look found. Changes nothing, never throws
     /// because of the host, and returns within the deadline; empty if the host did not answer.
     Optional<HostExam> examine(HostView.Reached host, Duration deadline);
+
+    /// Reads the certificate files of the etcd that this look found, and makes new connections from there: to its
+    /// own ports, and with a new peer certificate to `peers`. Empty if the host did not answer within the deadline,
+    /// or its settings name no certificate. Changes nothing.
+    default Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
+        return Optional.empty();
+    }
 
     /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
     void reachAs(Address name, Address configured);

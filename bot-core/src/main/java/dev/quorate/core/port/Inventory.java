@@ -18,7 +18,19 @@ public record Inventory(
         List<Address> moreHosts,
         List<String> rooms,
         Optional<ClusterId> id,
-        Optional<Distribution> manager) {
+        Optional<Distribution> manager,
+        Optional<String> renewalCommand) {
+    /// The inventory of a cluster without a command that renews its certificates.
+    public Inventory(
+            ClusterName name,
+            List<Url> endpoints,
+            List<Address> moreHosts,
+            List<String> rooms,
+            Optional<ClusterId> id,
+            Optional<Distribution> manager) {
+        this(name, endpoints, moreHosts, rooms, id, manager, Optional.empty());
+    }
+
     /// The inventory of a cluster that nobody else manages.
     public Inventory(
             ClusterName name,

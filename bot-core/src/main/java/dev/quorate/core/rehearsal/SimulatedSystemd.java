@@ -45,6 +45,7 @@ record SimulatedSystemd(SimulatedWorld world, Instant now) {
                 yield done();
             }
             case Action.MoveManifest _ -> refused(host, "there is no kubelet");
+            case Action.OnCertificates _ -> refused(host, "etcd uses no TLS");
             case Action.Mount _ -> {
                 host.mounted = true;
                 yield done();

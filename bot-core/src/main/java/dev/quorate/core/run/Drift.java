@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /// - members that this plan removes or adds, and the exit of etcd on a removed member, but not its return to the list
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
+/// - in a renewal of certificates, units that come and go; and all facts about members if there was no quorum
 /// - all facts about members while a plan stops a cluster that served
 /// - all facts about the members of a restored cluster that is expected to refuse our login
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
@@ -105,13 +106,15 @@ public final class Drift {
         var touched = addresses(plan, begun);
         var leaving = leaving(plan, begun);
         var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
+                || (plan.renewsCertificates() && isLost(plan.fingerprint()))
                 || isLockedOutAsPlanned(plan, begun)
                 || isStalled(plan, begun, now)
                 || isWholeAgain(plan, begun, baseline, now)
                 || isGivenUp(plan, begun, baseline, now);
         return differences.stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
-                .filter(difference -> !(difference.kind().equals("run") && leaving.contains(difference.subject())))
+                .filter(difference -> !(difference.kind().equals("run")
+                        && (leaving.contains(difference.subject()) || plan.renewsCertificates())))
                 .filter(difference ->
                         !isExplained(difference, ours, touched) || isListedAgain(plan, begun, baseline, difference))
                 .filter(difference -> !isStartedByBoot(plan, now, difference))

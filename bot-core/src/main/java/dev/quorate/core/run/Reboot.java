@@ -285,6 +285,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                     Action.StartDependents _,
                     Action.Mount _,
                     Action.ChangeOwner _,
+                    Action.OnCertificates _,
                     Action.Reload _,
                     Action.Disable _,
                     Action.Enable _,

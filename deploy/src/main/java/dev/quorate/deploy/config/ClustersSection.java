@@ -38,6 +38,7 @@ final class ClustersSection {
             "rooms",
             "cluster-id",
             "managed-by",
+            "renew-command",
             "policy",
             "watch",
             "snapshots");
@@ -50,6 +51,8 @@ final class ClustersSection {
     private static final int MOST_HOSTS = 600;
     private static final int SERVICE_MEGABYTES = 192;
     private static final int STEP_MEGABYTES = 8;
+
+    private static final int LONGEST_COMMAND = 500;
 
     private final Supplier<Chats> chats;
     private final Map<Url, String> takenBy = new HashMap<>();
@@ -105,6 +108,7 @@ final class ClustersSection {
                 .map(ClustersSection::manager)
                 .orElseGet(() -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::signer)));
         var snapshots = mistakes.read(() -> section.find("snapshots").map(SnapshotsSection::read));
+        var renewal = mistakes.read(() -> section.find("renew-command").map(ClustersSection::renewalCommand));
         mistakes.refuse();
         var inventory = new Inventory(
                 new ClusterName(name),
@@ -112,7 +116,8 @@ final class ClustersSection {
                 hosts.get().keySet().stream().sorted().toList(),
                 rooms.get(),
                 id.get(),
-                manager.get());
+                manager.get(),
+                renewal.get());
         return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get());
     }
 
@@ -132,6 +137,16 @@ final class ClustersSection {
             endpoints.add(url);
         });
         return endpoints;
+    }
+
+    /// The card shows all of it, so that the approver knows what runs as root.
+    private static String renewalCommand(YamlField field) {
+        var command = field.text("/usr/local/sbin/renew-etcd-certificates").strip();
+        if (command.isEmpty() || command.length() > LONGEST_COMMAND || !command.matches("[^\\p{C}`]*")) {
+            throw field.wrong("write one line of at most " + LONGEST_COMMAND
+                    + " characters without backticks; put anything longer into a script on the hosts");
+        }
+        return command;
     }
 
     private static Optional<Distribution> manager(YamlField field) {

@@ -71,6 +71,7 @@ final class ChangeLogCodec {
                 List.of(kind, host, path, owner, content);
             case Action.StartDependents(_, var units, var later) ->
                 List.of(kind, host, String.join(",", units), String.join(",", later));
+            case Action.OnCertificates _ -> throw new IllegalArgumentException("a simulated host has no certificates");
             case Action.MoveManifest(_, var from, var to) -> List.of(kind, host, from, to);
             case Action.Mount(_, var directory, var byUnit) ->
                 List.of(kind, host, directory, Boolean.toString(byUnit));

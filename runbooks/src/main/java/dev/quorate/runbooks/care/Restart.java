@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The restart of one healthy member, alone or as a part of `restart members`.
-record Restart(PlanContext now, Member member, EtcdHost place) {
+public record Restart(PlanContext now, Member member, EtcdHost place) {
     private static final int START_SECONDS = 120;
     /// As long as kubeadm's startup probe waits.
     private static final int POD_START_SECONDS = 250;
@@ -76,7 +76,7 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
     }
 
     /// `ends` is whether the whole cluster has the new minor version for good once this member has started.
-    List<Step> steps(boolean ends) {
+    public List<Step> steps(boolean ends) {
         var at = place.address();
         var unit = place.unit().name();
         var version = step().map(known -> known.to().toString()).orElse("");

@@ -149,7 +149,7 @@ record HostRepair(
                 named.getFirst(),
                 seen,
                 refusals,
-                place -> clusterId(seen)
+                place -> lost.clusterId()
                         .map(id -> new HostRepair(
                                         ask,
                                         seen,
@@ -164,21 +164,6 @@ record HostRepair(
                                         + " data is on "
                                         + place.address() + ".",
                                 Remedy.diagnose().withCaution("Start nothing."))));
-    }
-
-    /// Prefers the id on record. An etcd on an empty folder may have made up another one.
-    private static Optional<ClusterId> clusterId(ClusterState seen) {
-        var ids = Stream.concat(
-                        seen.answered().stream().map(view -> view.status().clusterId()),
-                        seen.hosts().stream()
-                                .filter(host -> host.seen()
-                                        .filter(facts ->
-                                                facts.symptoms().absentMounts().isEmpty())
-                                        .isPresent())
-                                .flatMap(host -> Lineage.logOn(host).stream()))
-                .distinct()
-                .toList();
-        return seen.lineage().current().or(() -> ids.stream().findFirst().filter(_ -> ids.size() == 1));
     }
 
     private static Arithmetic running(Arithmetic members, ClusterState seen, EtcdHost place, ClusterId cluster) {

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Split;
@@ -314,6 +315,21 @@ public record LostCluster(ClusterState seen) {
     /// The generation of etcd to recover. Unknown hosts count as etcd 3.
     Generation generation() {
         return ages().isAll(Generation.V2) ? Generation.V2 : Generation.V3;
+    }
+
+    /// Prefers the id on record. An etcd on an empty folder may have made up another one.
+    public Optional<ClusterId> clusterId() {
+        var ids = Stream.concat(
+                        seen.answered().stream().map(view -> view.status().clusterId()),
+                        seen.hosts().stream()
+                                .filter(host -> host.seen()
+                                        .filter(facts ->
+                                                facts.symptoms().absentMounts().isEmpty())
+                                        .isPresent())
+                                .flatMap(host -> Lineage.logOn(host).stream()))
+                .distinct()
+                .toList();
+        return seen.lineage().current().or(() -> ids.stream().findFirst().filter(_ -> ids.size() == 1));
     }
 
     List<ClusterId> clusters() {

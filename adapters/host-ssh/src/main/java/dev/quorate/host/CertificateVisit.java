@@ -1,0 +1,288 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.Connections;
+import dev.quorate.core.cluster.HostCertificates.Content;
+import dev.quorate.core.cluster.HostCertificates.KeyPair;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.plan.StartNeeds;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads what a renewal needs on one host: first the files, then whether their keys fit, and then new connections.
+///
+/// - `script`: runs read-certificates.sh, and returns what it has printed
+/// - `probe`: runs try.sh
+record CertificateVisit(
+        Address host,
+        TlsFiles tls,
+        Function<Command, Optional<String>> script,
+        Function<List<Probe>, Map<Probe, Probe.Result>> probe) {
+    private static final String CHAIN_BYTES = "16384";
+    /// The system's bundle of authorities fits.
+    private static final String BUNDLE_BYTES = "300000";
+
+    private static final String HEALTH = "/health?exclude=NOSPACE";
+    private static final List<String> OF_KUBEADM =
+            List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
+    private static final List<String> KUBECONFIGS =
+            List.of("admin.conf", "super-admin.conf", "controller-manager.conf", "scheduler.conf");
+
+    /// One group of the script's arguments.
+    private record Query(String kind, String subject, String second, String third) {
+        Query(String kind, String subject) {
+            this(kind, subject, "", "");
+        }
+
+        static Query file(String path, String mostBytes) {
+            return new Query("file", path, mostBytes, "");
+        }
+
+        static Query call(Url port, String path, Content as) {
+            return new Query("call", address(port) + path, as.path(), as.keyPath());
+        }
+
+        Report in(Report report) {
+            return report.section("part", kind + " " + subject).orElseGet(() -> new Report(List.of()));
+        }
+
+        Optional<CertificateChain> chainIn(Report report) {
+            return CertificateChain.parse(in(report).text("certificates"));
+        }
+
+        boolean holdsIn(Report report) {
+            return in(report).has("yes");
+        }
+    }
+
+    Optional<HostCertificates> take(List<Url> peers) {
+        if (tls.pairs().isEmpty() || !tls.variables().values().stream().allMatch(ScriptArguments::isPath)) {
+            return Optional.empty();
+        }
+        return ask(fileQueries())
+                .filter(files -> files.text("clock").matches("\\d{1,11}"))
+                .flatMap(files -> {
+                    var pairs = withKeys(tls.pairs().stream()
+                            .filter(pair -> pair.use() != Use.CLIENT
+                                    || Query.file(pair.certificate(), CHAIN_BYTES)
+                                            .in(files)
+                                            .has("certificates"))
+                            .map(pair -> read(pair, files))
+                            .toList());
+                    var found = read(pairs, files);
+                    return connect(found, peers).map(found::with);
+                });
+    }
+
+    /// The lock is tried before and after the files are read, so that no renewal can have written in between.
+    private Stream<Query> fileQueries() {
+        return Stream.of(
+                        folders().map(folder -> new Query("busy", folder)),
+                        tls.pairs().stream()
+                                .flatMap(pair -> Stream.of(
+                                        Query.file(pair.certificate(), CHAIN_BYTES),
+                                        Query.file(pair.certificate() + TlsFiles.STAGED, CHAIN_BYTES),
+                                        new Query("staged", pair.certificate()),
+                                        new Query("staged", pair.key()))),
+                        authorities().values().stream().map(path -> Query.file(path, BUNDLE_BYTES)),
+                        authorityKeys().map(path -> new Query("exists", path)),
+                        others().values().stream(),
+                        Stream.of(new Query("program", "kubeadm")),
+                        folders().map(folder -> new Query("busy", folder + "/.")))
+                .flatMap(queries -> queries);
+    }
+
+    private Stream<String> folders() {
+        return tls.pairs().stream()
+                .map(pair -> pair.key().substring(0, pair.key().lastIndexOf('/')));
+    }
+
+    private Map<Use, String> authorities() {
+        var paths = new EnumMap<Use, String>(Use.class);
+        for (var use : List.of(Use.CLIENT, Use.PEER)) {
+            tls.authority(use)
+                    .filter(_ -> tls.pairs().stream()
+                            .anyMatch(pair -> pair.use().isBetweenMembers() == use.isBetweenMembers()))
+                    .ifPresent(path -> paths.put(use, path));
+        }
+        return paths;
+    }
+
+    /// As kubeadm and openssl name it, and as cfssl does.
+    private Stream<String> authorityKeys() {
+        return tls.authority(Use.CLIENT).stream()
+                .map(path -> path.replaceFirst("\\.\\w+$", ""))
+                .flatMap(name -> Stream.of(name + ".key", name + "-key.pem"));
+    }
+
+    private Map<String, Query> others() {
+        var others = new TreeMap<String, Query>();
+        tls.kubeadmFolder().ifPresent(folder -> {
+            OF_KUBEADM.forEach(name -> others.put(name, Query.file(folder + "/" + name + ".crt", CHAIN_BYTES)));
+            KUBECONFIGS.forEach(name -> others.put(name, new Query("kubeconfig", "/etc/kubernetes/" + name)));
+        });
+        return others;
+    }
+
+    private static KeyPair read(TlsFiles.Pair pair, Report files) {
+        UnaryOperator<String> next = path -> new Query("staged", path).holdsIn(files) ? path + TlsFiles.STAGED : path;
+        var current = content(pair.certificate(), pair.key(), files);
+        return new KeyPair(
+                pair,
+                current,
+                Optional.of(content(next.apply(pair.certificate()), next.apply(pair.key()), files))
+                        .filter(staged -> !staged.equals(current)));
+    }
+
+    private static Content content(String path, String keyPath, Report files) {
+        return new Content(path, keyPath, Query.file(path, CHAIN_BYTES).chainIn(files), Optional.empty());
+    }
+
+    private HostCertificates read(List<KeyPair> pairs, Report files) {
+        var authorities = new EnumMap<Use, Credentials.Pem>(Use.class);
+        authorities()
+                .forEach((use, path) -> authorities.put(
+                        use,
+                        new Credentials.Pem(path, Query.file(path, BUNDLE_BYTES).chainIn(files))));
+        var others = new TreeMap<String, CertificateChain>();
+        others().forEach((name, query) -> query.chainIn(files).ifPresent(chain -> others.put(name, chain)));
+        return new HostCertificates(
+                Instant.ofEpochSecond(Long.parseLong(files.text("clock"))),
+                pairs,
+                authorities,
+                authorityKeys()
+                        .filter(path -> new Query("exists", path).holdsIn(files))
+                        .findFirst(),
+                new Query("program", "kubeadm").holdsIn(files),
+                others,
+                folders()
+                        .flatMap(folder -> Stream.of(folder, folder + "/."))
+                        .anyMatch(folder -> new Query("busy", folder).holdsIn(files)),
+                Connections.NONE);
+    }
+
+    private List<KeyPair> withKeys(List<KeyPair> pairs) {
+        var results = probe.apply(pairs.stream()
+                .flatMap(pair -> Stream.of(pair.current(), pair.next()))
+                .flatMap(this::keyProbes)
+                .distinct()
+                .toList());
+        UnaryOperator<Content> judged = content -> {
+            var trial = StartNeeds.judge(keyProbes(content).toList(), results);
+            var fault = trial.lacks().stream()
+                    .map(StartTrial.Lack::why)
+                    .findFirst()
+                    .or(() -> trial.untried().stream().findFirst().map(_ -> "I could not check " + content.keyPath()));
+            return new Content(content.path(), content.keyPath(), content.chain(), fault);
+        };
+        return pairs.stream()
+                .map(pair -> new KeyPair(
+                        pair.files(),
+                        judged.apply(pair.current()),
+                        pair.staged().map(judged)))
+                .toList();
+    }
+
+    /// The trial of a pair passes over a key that is missing.
+    private Stream<Probe> keyProbes(Content content) {
+        return Stream.of(
+                new Probe.Certificate(host, tls.unit().name(), content.keyPath(), "root"),
+                new Probe.KeyPair(host, content.path(), content.keyPath()));
+    }
+
+    private Optional<Connections> connect(HostCertificates found, List<Url> peers) {
+        var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
+                .flatMap(use -> found.pair(use).stream())
+                .map(KeyPair::current)
+                .min(Comparator.comparing(content ->
+                        content.chain().filter(CertificateChain::servesClient).isEmpty()));
+        var peer = found.pair(Use.PEER_CLIENT).or(() -> found.pair(Use.PEER));
+        var calls = new EnumMap<Use, Query>(Use.class);
+        client.ifPresent(as ->
+                tls.port(Use.SERVER).ifPresent(port -> calls.put(Use.SERVER, Query.call(port, HEALTH, as))));
+        peer.ifPresent(as ->
+                tls.port(Use.PEER).ifPresent(port -> calls.put(Use.PEER, Query.call(port, "/version", as.current()))));
+        var offers = new TreeMap<Url, Query>();
+        peer.flatMap(KeyPair::staged)
+                .ifPresent(as -> peers.forEach(port -> offers.put(port, Query.call(port, "/version", as))));
+        var health = Stream.of(plainHealth(), Optional.ofNullable(calls.get(Use.SERVER)), client.flatMap(this::etcdctl))
+                .flatMap(Optional::stream)
+                .toList();
+        return ask(Stream.of(calls.values(), offers.values(), health).flatMap(Collection::stream))
+                .map(report -> {
+                    var shown = new EnumMap<Use, CertificateChain>(Use.class);
+                    calls.forEach((use, call) -> call.chainIn(report).ifPresent(chain -> shown.put(use, chain)));
+                    offers.values().removeIf(offer -> !isRefused(offer, report));
+                    return new Connections(
+                            shown,
+                            Optional.empty(),
+                            List.copyOf(offers.keySet()),
+                            health.stream()
+                                    .map(query -> query.in(report))
+                                    .filter(answer -> !answer.pairs().isEmpty())
+                                    .map(CertificateVisit::isHealthy)
+                                    .reduce(Boolean::logicalOr));
+                });
+    }
+
+    /// kubeadm's etcd has such a port, for kubelet's probes. In another container, the address is not the host's.
+    private Optional<Query> plainHealth() {
+        return Stream.of("ETCD_LISTEN_METRICS_URLS", "ETCD_LISTEN_CLIENT_URLS")
+                .flatMap(variable -> UnitUrls.of(tls.unit(), variable).stream())
+                .filter(url -> url.scheme().equals("http"))
+                .filter(_ -> tls.unit().container().isEmpty() || tls.unit().isPod())
+                .findFirst()
+                .map(url -> new Query("plain", address(url) + HEALTH));
+    }
+
+    private Optional<Query> etcdctl(Content as) {
+        return tls.port(Use.SERVER)
+                .flatMap(port -> tls.authority(Use.CLIENT)
+                        .map(ca -> new Query("etcdctl", port + " " + ca, as.path(), as.keyPath())));
+    }
+
+    private static boolean isHealthy(Report answer) {
+        return answer.has("answer")
+                ? answer.text("answer").matches("(?s).*\"health\": ?\"?true.*")
+                : answer.text("status").equals("0");
+    }
+
+    /// A member that has shown its certificate, and has then hung up without an answer.
+    private static boolean isRefused(Query offer, Report report) {
+        var answer = offer.in(report);
+        return offer.chainIn(report).isPresent()
+                && answer.text("answer").isEmpty()
+                && !List.of("124", "137").contains(answer.text("status"));
+    }
+
+    private static String address(Url url) {
+        return url.toString().substring((url.scheme() + "://").length());
+    }
+
+    /// An answer that was cut short is none.
+    private Optional<Report> ask(Stream<Query> queries) {
+        var words = queries.distinct()
+                .flatMap(query -> Stream.of(query.kind(), query.subject(), query.second(), query.third()))
+                .toArray(String[]::new);
+        return script.apply(Command.of(Script.READ_CERTIFICATES, words))
+                .map(Report::read)
+                .filter(report -> report.values("part").contains("end"));
+    }
+}

@@ -1,0 +1,141 @@
+package dev.quorate.core.cluster;
+
+import dev.quorate.core.cluster.TlsFiles.Use;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a renewal reads on one host.
+///
+/// - `clock`: the host's time
+/// - `authorities`: the CA files, by the use of the certificates that they judge
+/// - `authorityKey`: where the key of the client port's CA lies, if it is on this host. It is never read
+/// - `others`: the node's other certificates from kubeadm, by kubeadm's names for them
+/// - `isBusy`: whether a renewal is writing files
+public record HostCertificates(
+        Instant clock,
+        List<KeyPair> pairs,
+        Map<Use, Credentials.Pem> authorities,
+        Optional<String> authorityKey,
+        boolean hasKubeadm,
+        Map<String, CertificateChain> others,
+        boolean isBusy,
+        Connections connections) {
+    public HostCertificates {
+        pairs = List.copyOf(pairs);
+        authorities = Map.copyOf(authorities);
+        others = Map.copyOf(others);
+    }
+
+    /// A certificate with its key: the one that is in place, and the new one beside it.
+    public record KeyPair(TlsFiles.Pair files, Content current, Optional<Content> staged) {
+        public Use use() {
+            return files.use();
+        }
+
+        /// Returns what is in place once the new files are.
+        public Content next() {
+            return staged.orElse(current);
+        }
+    }
+
+    /// `keyFault` is a clause that says why the key is not known to belong to the certificate.
+    public record Content(String path, String keyPath, Optional<CertificateChain> chain, Optional<String> keyFault) {}
+
+    /// What new connections have shown.
+    ///
+    /// - `shown`: the certificates of the client port and the peer port
+    /// - `dialed`: the name that the bot expects in the certificate of the client port
+    /// - `refusedBy`: the members that were called with the new peer certificate, and turned it away
+    /// - `healthy`: whether the member reads through a quorum, as its host sees it, if that has a way to ask
+    public record Connections(
+            Map<Use, CertificateChain> shown, Optional<String> dialed, List<Url> refusedBy, Optional<Boolean> healthy) {
+        public static final Connections NONE = new Connections(Map.of(), Optional.empty(), List.of(), Optional.empty());
+
+        public Connections {
+            shown = Map.copyOf(shown);
+            refusedBy = List.copyOf(refusedBy);
+        }
+
+        /// Adds a handshake of the bot's. What the host has seen itself stays.
+        public Connections and(Use use, Contact contact) {
+            if (!(contact instanceof Contact.Tls tls)) {
+                return this;
+            }
+            var more = new HashMap<>(shown);
+            more.putIfAbsent(use, tls.shown());
+            return new Connections(more, use == Use.SERVER ? Optional.of(tls.dialed()) : dialed, refusedBy, healthy);
+        }
+    }
+
+    public HostCertificates with(Connections made) {
+        return new HostCertificates(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made);
+    }
+
+    public Optional<KeyPair> pair(Use use) {
+        return pairs.stream().filter(pair -> pair.use() == use).findFirst();
+    }
+
+    public boolean hasStaged() {
+        return pairs.stream().anyMatch(pair -> pair.staged().isPresent());
+    }
+
+    /// Returns the paths of all keys, and then those of all certificates.
+    public List<String> files() {
+        return Stream.concat(
+                        pairs.stream().map(pair -> pair.files().key()),
+                        pairs.stream().map(pair -> pair.files().certificate()))
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the ports that show another certificate than the one in their file.
+    public List<Use> stalePorts() {
+        return Stream.of(Use.SERVER, Use.PEER)
+                .filter(use -> connections.shown().containsKey(use) && !showsItsFile(use))
+                .toList();
+    }
+
+    public boolean showsItsFile(Use use) {
+        var shown = connections.shown().get(use);
+        return shown != null
+                && pair(use)
+                        .flatMap(pair -> pair.current().chain())
+                        .filter(chain -> chain.leaf().equals(shown.leaf()))
+                        .isPresent();
+    }
+
+    /// Returns the earliest end among the current or the next certificates.
+    public Optional<Instant> firstEnd(Function<KeyPair, Content> which) {
+        return pairs.stream()
+                .flatMap(pair -> which.apply(pair).chain().stream())
+                .map(CertificateChain::until)
+                .min(Instant::compareTo);
+    }
+
+    /// Whether a certificate that a port shows, or that is in its file, has expired.
+    public boolean hasExpiredPort(Instant now) {
+        return Stream.concat(
+                        connections.shown().values().stream(),
+                        pairs.stream()
+                                .filter(pair -> pair.use() != Use.CLIENT)
+                                .flatMap(pair -> pair.current().chain().stream()))
+                .flatMap(chain -> chain.all().stream())
+                .anyMatch(link -> link.getNotAfter().toInstant().isBefore(now));
+    }
+
+    /// Returns a hash of the current or the next certificates, and of whether their keys fit.
+    public String fingerprint(Function<KeyPair, Content> which) {
+        return Fingerprint.sha256(pairs.stream()
+                .map(which)
+                .map(content ->
+                        content.chain().map(CertificateChain::signatures).orElse("") + " "
+                                + content.keyFault().isEmpty())
+                .collect(Collectors.joining("\n")));
+    }
+}

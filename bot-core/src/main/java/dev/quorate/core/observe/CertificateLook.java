@@ -1,0 +1,79 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterCertificates;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Reads on all hosts what a renewal of certificates needs. Where a host cannot call its own ports, the bot does.
+record CertificateLook(ClusterReader cluster) {
+    private static final Duration HOST = Duration.ofSeconds(30);
+    private static final Duration PORT = Duration.ofSeconds(2);
+
+    ClusterState in(ClusterState seen) throws InterruptedException {
+        var members = seen.hosts().stream()
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .filter(host -> endpoint(host.address(), seen).isPresent() || isListed(host.address(), seen))
+                .toList();
+        var read = new ConcurrentHashMap<Address, HostCertificates>();
+        var _ = BatchRunner.each(
+                members, host -> on(host, members, seen).map(found -> read.put(host.address(), found)));
+        var own = cluster.etcd()
+                .vitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
+                .credentials();
+        return seen.with(
+                seen.exam().with(new ClusterCertificates(cluster.inventory().renewalCommand(), own, read)));
+    }
+
+    private Optional<HostCertificates> on(HostView.Reached host, List<HostView.Reached> members, ClusterState seen) {
+        var peers = members.stream()
+                .filter(other -> !other.equals(host))
+                .flatMap(other -> peerPort(other).stream())
+                .toList();
+        return cluster.hosts().readCertificates(host, peers, HOST).map(found -> {
+            var made = found.connections().and(Use.SERVER, handshake(endpoint(host.address(), seen)));
+            // etcd logs the bot's visit to its peer port as a rejected connection.
+            return found.with(
+                    made.shown().containsKey(Use.PEER) ? made : made.and(Use.PEER, handshake(peerPort(host))));
+        });
+    }
+
+    private Contact handshake(Optional<Url> port) {
+        return port.filter(url -> url.scheme().equals("https"))
+                .map(url -> cluster.etcd()
+                        .vitals(url, Set.of(Vitals.Part.HANDSHAKE), PORT)
+                        .clientPort())
+                .orElseGet(Contact.Untried::new);
+    }
+
+    private static Optional<Url> endpoint(Address host, ClusterState seen) {
+        return seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> url.address().equals(host))
+                .findFirst();
+    }
+
+    private static boolean isListed(Address host, ClusterState seen) {
+        return seen.lastMemberList().stream().anyMatch(member -> member.isAt(host));
+    }
+
+    /// Only the port is taken from the settings, since no other address than a configured one is dialed.
+    private static Optional<Url> peerPort(HostView host) {
+        return host.unit()
+                .flatMap(unit -> new TlsFiles(unit).port(Use.PEER))
+                .map(url -> new Url(url.scheme(), host.address().value(), url.port()));
+    }
+}

@@ -1,0 +1,258 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.CertificateReview;
+import dev.quorate.core.cluster.CertificateReview.Fault;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.KeyPair;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.Utc;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// A check of the plan that renews certificates. A `fingerprint` is that of [HostCertificates].
+public sealed interface CertificateCheck extends Check {
+    /// Why a certificate of another authority is not put in place.
+    String NO_NEW_AUTHORITY = "A change of the authority could split the members, and I have no plan for it";
+
+    @Override
+    default Set<Detail> details() {
+        return Set.of(Detail.RENEWAL);
+    }
+
+    /// The files in place are those that the plan found.
+    record OldInPlace(Address host, String fingerprint) implements CertificateCheck {
+        @Override
+        public String words() {
+            return host + " has the certificates that the plan found";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(
+                    seen,
+                    host,
+                    found -> found.fingerprint(KeyPair::current).equals(fingerprint)
+                            ? Verdict.holds("the certificates on " + host + " end on " + end(found, KeyPair::current))
+                            : Verdict.not("the certificates on " + host + " are not those that the plan found"));
+        }
+    }
+
+    record NewFiles(Address host, boolean present) implements CertificateCheck {
+        @Override
+        public String words() {
+            return (present ? "new" : "no new") + " certificates lie beside the old ones on " + host;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(
+                    seen,
+                    host,
+                    found -> found.hasStaged() == present
+                            ? Verdict.holds(words())
+                            : Verdict.not(new NewFiles(host, !present).words()));
+        }
+    }
+
+    /// The new files may be put in place. `fingerprint` pins those that the card has described, and is empty for those
+    /// that the run makes.
+    record NewFilesFit(Address host, String fingerprint) implements CertificateCheck {
+        @Override
+        public String words() {
+            return "the names, usages, keys, chain and dates of the new certificates on " + host
+                    + " are right, and the members and I trust them";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(seen, host, found -> {
+                if (!found.hasStaged()) {
+                    return Verdict.never("the new certificates on " + host + " are gone");
+                }
+                if (!fingerprint.isEmpty() && !found.fingerprint(KeyPair::next).equals(fingerprint)) {
+                    return Verdict.never("the new certificates on " + host + " have changed since the plan was made");
+                }
+                return judged(
+                        new CertificateReview(seen, host, found).ofStaged(),
+                        "the new certificates on " + host + " are in order, and end on " + end(found, KeyPair::next));
+            });
+        }
+    }
+
+    /// Other files than those with this fingerprint are in place, and they are in order.
+    record NewInPlace(Address host, String oldFingerprint) implements CertificateCheck {
+        @Override
+        public String words() {
+            return "the new certificates are in place on " + host;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(
+                    seen,
+                    host,
+                    found -> found.hasStaged()
+                                    || found.fingerprint(KeyPair::current).equals(oldFingerprint)
+                            ? Verdict.not("the new certificates are not in place on " + host)
+                            : judged(new CertificateReview(seen, host, found).ofCurrent(), "the certificates on " + host + " now end on " + end(found, KeyPair::current)));
+        }
+    }
+
+    /// The files that somebody else has put in place are in order.
+    record ReplacedFit(Address host) implements CertificateCheck {
+        @Override
+        public String words() {
+            return "the names, usages, keys, chain and dates of the certificates on " + host
+                    + " are right, and the members and I trust them";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(
+                    seen,
+                    host,
+                    found -> judged(
+                            new CertificateReview(seen, host, found).ofReplaced(),
+                            "the certificates on " + host + " are in order, and end on "
+                                    + end(found, KeyPair::current)));
+        }
+    }
+
+    /// A new connection to each of these ports gets the certificate that is in its file.
+    record Served(Address host, List<Use> ports) implements CertificateCheck {
+        public Served {
+            ports = List.copyOf(ports);
+        }
+
+        @Override
+        public String words() {
+            return "new connections to the "
+                    + ports.stream().map(Served::name).collect(Collectors.joining(" and the ")) + " of " + host
+                    + " get the new certificate";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return at(
+                    seen,
+                    host,
+                    found -> ports.stream()
+                            .filter(port -> !found.showsItsFile(port))
+                            .findFirst()
+                            .map(port -> Verdict.not(
+                                    found.stalePorts().contains(port)
+                                            ? "the " + name(port) + " of " + host
+                                                    + " still shows another certificate than its file has. Restart"
+                                                    + " etcd there by hand while the other members are healthy"
+                                            : "the " + name(port) + " of " + host
+                                                    + " shows no certificate to a new connection"))
+                            .orElseGet(() -> Verdict.holds(words())));
+        }
+
+        private static String name(Use port) {
+            return port.isBetweenMembers() ? "peer port" : "client port";
+        }
+    }
+
+    /// For a bot that etcd turns away: each of these members reads through a quorum when its own host asks it.
+    record HealthyOnHosts(List<Address> hosts) implements CertificateCheck {
+        public HealthyOnHosts {
+            hosts = List.copyOf(hosts);
+        }
+
+        @Override
+        public String words() {
+            return "etcd is healthy on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
+                    + ", when it is asked from its own host";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return hosts.stream()
+                    .filter(host -> !seen.exam().certificates().healthyHosts().contains(host))
+                    .findFirst()
+                    .map(host -> Verdict.not("etcd on " + host + " is not healthy, when it is asked from its own host"))
+                    .orElseGet(() -> Verdict.holds(words()));
+        }
+    }
+
+    /// Members that can talk again hold an election, as after a start. So the gate's question about the data is asked
+    /// for each of these hosts, unless etcd is stopped there.
+    record SafeToReconnect(List<Address> hosts, ClusterId cluster, int voters) implements CertificateCheck {
+        public SafeToReconnect {
+            hosts = List.copyOf(hosts);
+        }
+
+        @Override
+        public String words() {
+            return "an election among the running members overwrites no committed write";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ELECTION);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return switch (verdict(seen)) {
+                case StartVerdict.Safe _, StartVerdict.Final _ -> Verdict.holds(words());
+                case StartVerdict.Unsafe unsafe -> Verdict.never(Looking.clause(unsafe.why()));
+                case StartVerdict.Unknown unknown -> Verdict.not(Looking.clause(unknown.why()));
+            };
+        }
+
+        /// Data that grows proves a quorum which only the bot cannot reach.
+        public StartVerdict verdict(ClusterState seen) {
+            if (seen.health() instanceof ClusterHealth.Clear
+                    || !Copies.growing(seen).isEmpty()) {
+                return new StartVerdict.Safe();
+            }
+            return hosts.stream()
+                    .filter(host ->
+                            seen.unit(host).filter(HostView.UnitFacts::stopped).isEmpty())
+                    .map(host -> new StartSafety(seen, host, cluster, voters).verdict())
+                    .filter(verdict -> !(verdict instanceof StartVerdict.Safe))
+                    .min(Comparator.comparing(verdict -> verdict instanceof StartVerdict.Unknown))
+                    .orElseGet(StartVerdict.Safe::new);
+        }
+    }
+
+    private static Verdict at(ClusterState seen, Address host, Function<HostCertificates, Verdict> question) {
+        return Looking.atUnit(
+                seen,
+                host,
+                _ -> seen.exam()
+                        .certificates()
+                        .on(host)
+                        .map(found -> found.isBusy()
+                                ? Verdict.not("a renewal is still at work on " + host)
+                                : question.apply(found))
+                        .orElseGet(() -> Verdict.not("I cannot read the certificates on " + host)));
+    }
+
+    private static Verdict judged(Optional<Fault> fault, String proof) {
+        return fault.map(found -> switch (found.kind()) {
+                    case AUTHORITY -> Verdict.never(found.why() + ". " + NO_NEW_AUTHORITY);
+                    case PASSING -> Verdict.not(found.why());
+                    case OTHER -> Verdict.never(found.why());
+                })
+                .orElseGet(() -> Verdict.holds(proof));
+    }
+
+    private static String end(HostCertificates found, Function<KeyPair, HostCertificates.Content> which) {
+        return found.firstEnd(which).map(Utc::date).orElse("an unknown day");
+    }
+}

@@ -1,0 +1,52 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.TlsFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a person would type for the actions on certificates; a part of [Commands].
+final class CertificateCommands {
+    private CertificateCommands() {}
+
+    static List<String> of(Action.OnCertificates action) {
+        var kept = "." + action.suffix();
+        Stream<String> lines = switch (action) {
+            case Action.RenewWithKubeadm(_, var files, _, var folder) -> withKubeadm(files, folder);
+            case Action.RenewWithCommand(_, _, _, var command, var variables) ->
+                Stream.of(variables.entrySet().stream()
+                                .map(one -> one.getKey() + "=" + one.getValue() + " ")
+                                .collect(Collectors.joining("", "env ", ""))
+                        + "sh -c " + quoted(quoted(command)));
+            case Action.DiscardCertificates(_, var files, _) ->
+                files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED);
+            case Action.InstallCertificates(_, var files, _, _) ->
+                Stream.concat(
+                        files.stream().map(file -> "cp -p " + file + " " + file + kept),
+                        files.stream().map(file -> "cp " + file + TlsFiles.STAGED + " " + file));
+            case Action.RestoreCertificates(_, var files, _) ->
+                files.stream().map(file -> "cp " + file + kept + " " + file);
+        };
+        return lines.map(line -> "ssh " + action.host() + " sudo " + line).toList();
+    }
+
+    private static Stream<String> withKubeadm(List<String> files, String folder) {
+        var work = "/tmp/renewal";
+        var lines = new ArrayList<>(List.of(
+                "mkdir -m 0700 " + work + " " + work + "/etcd",
+                "ln -s " + folder + "/etcd/ca.crt " + folder + "/etcd/ca.key " + work + "/etcd/"));
+        files.stream().filter(file -> file.endsWith(".crt")).forEach(file -> {
+            var name = file.substring(folder.length() + 1);
+            lines.add("cp " + file + " " + work + "/" + name);
+            lines.add("kubeadm certs renew " + name.replace(".crt", "").replace('/', '-') + " --cert-dir " + work);
+        });
+        files.forEach(file -> lines.add("mv " + work + file.substring(folder.length()) + " " + file + TlsFiles.STAGED));
+        lines.add("rm -r " + work);
+        return lines.stream();
+    }
+
+    private static String quoted(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,282 @@
+package dev.quorate.runbooks.renew;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.CertificateReview;
+import dev.quorate.core.cluster.ClusterCertificates;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.KeyPair;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.CertificateCheck;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A member's host whose certificates were read: where its new ones come from, and the steps that put them in place.
+record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostCertificates found) {
+    /// What kubeadm gives a certificate, unless its configuration says otherwise.
+    static final Duration KUBEADM_VALIDITY = Duration.ofDays(365);
+
+    /// A little more than the script gives the program that makes the files.
+    private static final int RENEW_SECONDS = 150;
+
+    private static final int CHECK_SECONDS = 60;
+    private static final List<String> KUBEADM_FILES =
+            List.of("/etcd/server", "/etcd/peer", "/etcd/healthcheck-client", "/apiserver-etcd-client");
+
+    /// The first that applies is used.
+    enum Source {
+        /// The operator has put new files beside the old ones.
+        STAGED,
+        COMMAND,
+        KUBEADM,
+        /// There is nothing to put in place. The operator may have replaced the files already.
+        NONE
+    }
+
+    static Optional<MemberHost> of(HostView view, Arithmetic members, ClusterState seen) {
+        var logged = view.seen()
+                .flatMap(HostView.Facts::data)
+                .flatMap(HostView.DataDirectory::wal)
+                .map(HostView.WalIdentity::member);
+        var seat = members.seats().stream()
+                .filter(one -> one.peerUrl().address().equals(view.address()))
+                .findFirst()
+                .or(() -> members.seats().stream()
+                        .filter(one -> logged.equals(Optional.of(one.id())))
+                        .findFirst());
+        return view instanceof HostView.Reached reached
+                ? seat.flatMap(own -> view.unit()
+                        .flatMap(unit -> seen.exam()
+                                .certificates()
+                                .on(view.address())
+                                .map(found -> new MemberHost(seen, new EtcdHost(reached, unit), own, found))))
+                : Optional.empty();
+    }
+
+    /// Says in a sentence why there is no `MemberHost` at this address.
+    static String whyLeftOut(Address host, ClusterState seen) {
+        return switch (seen.host(host).orElse(null)) {
+            case null -> host + " is not in my configuration.";
+            case HostView.Unreached unreached -> "I cannot reach " + host + ": " + unreached.why() + ".";
+            case HostView.Reached reached ->
+                reached.unit()
+                        .map(unit -> unit.masked()
+                                ? unit.name() + " on " + host + " is masked, so I cannot read its settings."
+                                : "I cannot read the certificate files that " + unit.name() + " on " + host + " uses.")
+                        .orElse("No systemd unit on " + host + " runs etcd.");
+        };
+    }
+
+    Address at() {
+        return place.address();
+    }
+
+    /// With an expired certificate it may still vote over its open connections, but it takes no new one.
+    boolean isHealthy() {
+        return seat.healthy() || (found.connections().healthy().orElse(false) && !hasExpired());
+    }
+
+    boolean hasExpired() {
+        return found.hasExpiredPort(seen.at());
+    }
+
+    boolean isDue() {
+        return found.firstEnd(KeyPair::current)
+                .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
+                .isPresent();
+    }
+
+    Source source() {
+        if (found.hasStaged()) {
+            return Source.STAGED;
+        }
+        // systemd copies such files for each start, and nobody can write there.
+        if (found.files().stream().anyMatch(path -> path.startsWith("/run/credentials/"))) {
+            return Source.NONE;
+        }
+        if (seen.exam().certificates().command().isPresent()) {
+            return Source.COMMAND;
+        }
+        return kubeadmFolder().isPresent()
+                        && lackForKubeadm().isEmpty()
+                        && !filesForKubeadm().isEmpty()
+                ? Source.KUBEADM
+                : Source.NONE;
+    }
+
+    boolean getsNewFiles() {
+        return source() != Source.NONE;
+    }
+
+    /// Whether its certificates are due, and the plan has no way to new ones.
+    boolean staysDue() {
+        return !getsNewFiles() && isDue() && (found.stalePorts().isEmpty() || hasExpiredFile());
+    }
+
+    private boolean hasExpiredFile() {
+        return found.firstEnd(KeyPair::current).filter(seen.at()::isAfter).isPresent();
+    }
+
+    /// etcd reads its files at each handshake since 3.2.19 and 3.3.4. A port that shows another certificate than its
+    /// file has does not see that file, as in a container whose folder was replaced.
+    boolean needsRestart() {
+        var rereads = place.version().isAtLeast(3, 3, 4)
+                || (place.version().isAtLeast(3, 2, 19) && !place.version().isAtLeast(3, 3, 0));
+        return place.unit().running() && !staysDue() && (!found.stalePorts().isEmpty() || (getsNewFiles() && !rereads));
+    }
+
+    /// Returns the folder, if etcd uses the files that kubeadm makes and no others.
+    private Optional<String> kubeadmFolder() {
+        return new TlsFiles(place.unit())
+                .kubeadmFolder()
+                .filter(folder -> found.pairs().stream()
+                        .map(KeyPair::files)
+                        .allMatch(pair -> KUBEADM_FILES.stream()
+                                .map(folder::concat)
+                                .anyMatch(name -> pair.certificate().equals(name + ".crt")
+                                        && pair.key().equals(name + ".key"))));
+    }
+
+    /// Says in a sentence why kubeadm cannot renew the files that it has made here.
+    Optional<String> lackForKubeadm() {
+        return kubeadmFolder().flatMap(folder -> {
+            if (!found.hasKubeadm()) {
+                return Optional.of("kubeadm is not installed on " + at() + ".");
+            }
+            return Optional.of(folder + "/etcd/ca.key")
+                    .filter(key -> !found.authorityKey().equals(Optional.of(key)))
+                    .map(key -> "kubeadm cannot sign on " + at() + ", because " + key + " is not there.");
+        });
+    }
+
+    /// Leaves out a certificate that lasts longer than a new one would.
+    private List<String> filesForKubeadm() {
+        return found.pairs().stream()
+                .filter(pair -> pair.current()
+                        .chain()
+                        .filter(chain -> chain.until().isAfter(seen.at().plus(KUBEADM_VALIDITY)))
+                        .isEmpty())
+                .flatMap(pair -> Stream.of(pair.files().key(), pair.files().certificate()))
+                .toList();
+    }
+
+    /// Returns what is known to be wrong before anything runs.
+    Optional<CertificateReview.Fault> fault() {
+        var review = new CertificateReview(seen, at(), found);
+        return switch (source()) {
+            case STAGED -> review.ofStaged();
+            case COMMAND -> Optional.empty();
+            case KUBEADM ->
+                Optional.ofNullable(found.authorities().get(Use.CLIENT)).flatMap(review::ofSigner);
+            case NONE -> staysDue() ? Optional.empty() : review.ofReplaced();
+        };
+    }
+
+    /// Returns the steps up to the point where the right files are in place. `rejoins` is whether that alone brings
+    /// the member back.
+    List<Step> steps(Ask ask, boolean rejoins) {
+        var suffix = Stamp.suffix(seen);
+        var fit = new CertificateCheck.NewFilesFit(at(), found.hasStaged() ? found.fingerprint(KeyPair::next) : "");
+        var checkAndInstall = Stream.of(
+                VerifySteps.that(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
+                install(fit, rejoins));
+        Stream<Step> steps = switch (source()) {
+            case STAGED -> checkAndInstall;
+            case COMMAND ->
+                Stream.concat(
+                        Stream.of(make(
+                                "Run the renewal command on " + at(),
+                                new Action.RenewWithCommand(
+                                        at(),
+                                        found.files(),
+                                        suffix,
+                                        seen.exam().certificates().command().orElseThrow(),
+                                        new TlsFiles(place.unit()).variables()))),
+                        checkAndInstall);
+            case KUBEADM ->
+                Stream.concat(
+                        Stream.of(make(
+                                "Have kubeadm make new certificates on " + at(),
+                                new Action.RenewWithKubeadm(
+                                        at(),
+                                        filesForKubeadm(),
+                                        suffix,
+                                        kubeadmFolder().orElseThrow()))),
+                        checkAndInstall);
+            case NONE ->
+                Stream.of(VerifySteps.that(
+                                ask,
+                                "Check the certificates on " + at(),
+                                new CertificateCheck.ReplacedFit(at()),
+                                CHECK_SECONDS))
+                        .filter(_ -> !staysDue());
+        };
+        return steps.toList();
+    }
+
+    private Step make(String title, Action.OnCertificates action) {
+        return new Step(
+                title,
+                Risk.CHANGING,
+                at().value(),
+                new CertificateCheck.OldInPlace(at(), found.fingerprint(KeyPair::current)),
+                action,
+                new CertificateCheck.NewFiles(at(), true),
+                new Undo.By(
+                        "remove the new certificates on " + at() + ", which etcd does not use",
+                        List.of(new Action.DiscardCertificates(at(), found.files(), action.suffix())),
+                        new CertificateCheck.NewFiles(at(), false)),
+                RENEW_SECONDS);
+    }
+
+    /// An undo that put expired certificates back would only take the member out again.
+    private Step install(Check fit, boolean rejoins) {
+        var old = found.fingerprint(KeyPair::current);
+        var suffix = Stamp.suffix(seen);
+        var step = new Step(
+                "Put the new certificates in place on " + at() + ", and keep the old ones",
+                Risk.CHANGING,
+                at().value(),
+                fit,
+                new Action.InstallCertificates(
+                        at(), found.files(), suffix, Optional.of(seat.peerUrl()).filter(_ -> rejoins)),
+                new CertificateCheck.NewInPlace(at(), old),
+                new Undo.By(
+                        "put the old certificates back on " + at(),
+                        List.of(new Action.RestoreCertificates(at(), found.files(), suffix)),
+                        new CertificateCheck.OldInPlace(at(), old)),
+                CHECK_SECONDS);
+        return hasExpired() ? step.forGood() : step;
+    }
+
+    /// Returns the ports whose certificate a new connection has shown.
+    List<Use> shownPorts() {
+        return Stream.of(Use.SERVER, Use.PEER)
+                .filter(use -> found.pair(use).isPresent()
+                        && found.connections().shown().containsKey(use))
+                .toList();
+    }
+
+    Optional<HostFocus> focus() {
+        return place.host()
+                .facts()
+                .data()
+                .filter(data -> data.path().startsWith("/"))
+                .map(_ -> place.focus());
+    }
+}

@@ -1,0 +1,144 @@
+package dev.quorate.runbooks.renew;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.CertificateReview;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.CertificateCheck;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.recover.LostCluster;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Renews the certificates of etcd on each host that answers. It needs neither a quorum nor etcd's API.
+public final class RenewCertificates implements Runbook {
+    @Override
+    public String name() {
+        return "renew-certificates";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("renew certificates");
+    }
+
+    @Override
+    public String summary() {
+        return "also after they have expired";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL);
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState look) {
+        var refusals = new Refusals("I did not plan to renew the certificates of " + ask.cluster() + ".");
+        return Plans.reviewed(look, seen -> switch (seen.health()) {
+            case ClusterHealth.Blind _ -> refusals.unclear(seen);
+            case ClusterHealth.Clear health ->
+                plan(ask, seen, refusals, Optional.of(health.id()), Arithmetic.of(health));
+            case ClusterHealth.NoQuorum _ -> {
+                var lost = new LostCluster(seen);
+                yield plan(ask, seen, refusals, lost.clusterId(), lost.arithmetic());
+            }
+        });
+    }
+
+    private static Planned plan(
+            Ask ask, ClusterState seen, Refusals refusals, Optional<ClusterId> cluster, Arithmetic members) {
+        var hosts = seen.hosts().stream()
+                .flatMap(view -> MemberHost.of(view, members, seen).stream())
+                .sorted(Comparator.comparing(MemberHost::at))
+                .toList();
+        if (hosts.isEmpty()) {
+            return withoutHosts(seen, refusals, members);
+        }
+        return sharedHost(members, refusals)
+                .or(() -> Obstacles.toRenew(seen).map(refusals::forCause))
+                .or(() -> hosts.stream()
+                        .flatMap(host -> host.fault().stream())
+                        .findFirst()
+                        .map(fault -> unfit(fault, refusals)))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> cluster.map(
+                                id -> new Renewal(ask, seen, id, asSeenFrom(hosts, members), hosts).planned(refusals))
+                        .orElseGet(() -> refusals.no(
+                                "There is no quorum, and the hosts do not show one cluster id. New certificates could"
+                                        + " connect members that do not belong together.",
+                                Remedy.diagnose())));
+    }
+
+    /// A member that turns the bot away may be well.
+    private static Arithmetic asSeenFrom(List<MemberHost> hosts, Arithmetic members) {
+        var all = members;
+        for (var host : hosts) {
+            all = host.isHealthy() ? all.after(new Change.Start(host.seat().peerUrl())) : all;
+        }
+        return all;
+    }
+
+    private static Optional<Refusal> sharedHost(Arithmetic members, Refusals refusals) {
+        var seen = new HashSet<Address>();
+        return members.seats().stream()
+                .map(seat -> seat.peerUrl().address())
+                .filter(host -> !seen.add(host))
+                .findFirst()
+                .map(host -> refusals.no(
+                        "Several members run on " + host + ", and I support one etcd per host.",
+                        "Replace their certificates by hand. etcd needs no restart."));
+    }
+
+    private static Refusal unfit(CertificateReview.Fault fault, Refusals refusals) {
+        var why = fault.why().replaceFirst("^on ", "On ") + ".";
+        return fault.kind() == CertificateReview.Fault.Kind.AUTHORITY
+                ? refusals.no(
+                        why + " " + CertificateCheck.NO_NEW_AUTHORITY + ".",
+                        Remedy.beforeAskingAgain("Put the cluster's present authority back on that host, or have it"
+                                + " sign the new certificates."))
+                : refusals.no(
+                        why,
+                        Remedy.beforeAskingAgain("Correct that file. If its name ends with " + TlsFiles.STAGED
+                                + ", etcd does not use it, and you can also delete it."));
+    }
+
+    private static Refusal withoutHosts(ClusterState seen, Refusals refusals, Arithmetic members) {
+        var usesTls = Stream.concat(
+                        seen.endpoints().stream().map(EndpointView::endpoint),
+                        members.seats().stream().map(Arithmetic.Seat::peerUrl))
+                .anyMatch(url -> url.scheme().equals("https"));
+        if (!usesTls) {
+            return refusals.no(seen.name() + " uses no TLS.", "There is nothing to renew.");
+        }
+        var first = seen.endpoints().getFirst().endpoint().address();
+        return refusals.no(
+                "I cannot work on any of its hosts. " + MemberHost.whyLeftOut(first, seen),
+                Remedy.of(List.of(new Cure.ByHand(
+                        "Have the same CA sign new certificates for the same names and usages, and put them in place"
+                                + " on each host. etcd needs no restart. If kubeadm made the nodes, run this on each as"
+                                + " root:",
+                        Stream.of("etcd-server", "etcd-peer", "etcd-healthcheck-client", "apiserver-etcd-client")
+                                .map("kubeadm certs renew "::concat)
+                                .toList()))));
+    }
+}

@@ -1,0 +1,203 @@
+package dev.quorate.runbooks.renew;
+
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.CertificateCheck;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The order of a renewal. First each host gets its files, one after the other. Then come the starts, where they are
+/// needed. A member that is down can only be verified at the end, because etcd serves no client before it has a quorum.
+///
+/// - `members`: those count as healthy that the bot or their own host finds so
+record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members, List<MemberHost> hosts) {
+    private static final int SERVE_SECONDS = 60;
+
+    /// kubelet waits up to five minutes before it starts a pod again that it has ended for lack of a quorum.
+    private static final int REJOIN_SECONDS = 420;
+
+    Planned planned(Refusals refusals) {
+        var steps = new ArrayList<Step>();
+        if (!members.quorum().holds() && hosts.stream().anyMatch(host -> host.hasExpired() && host.getsNewFiles())) {
+            var check = new CertificateCheck.SafeToReconnect(
+                    hosts.stream().map(MemberHost::at).toList(),
+                    cluster,
+                    members.quorum().voters());
+            if (check.verdict(seen) instanceof StartVerdict.Unsafe unsafe) {
+                return unsafeElection(unsafe, refusals);
+            }
+            steps.add(VerifySteps.that(ask, "Compare the members' data", check, SERVE_SECONDS));
+        }
+        var starts = new MemberStarts(this, refusals);
+        for (var host : hosts) {
+            steps.addAll(host.steps(ask, rejoinsByItself(host)));
+            if (isProvenAtOnce(host)) {
+                served(host, host.shownPorts(), SERVE_SECONDS).ifPresent(steps::add);
+            }
+        }
+        steps.addAll(starts.steps());
+        var remarks = new RenewalRemarks(this, starts);
+        var unmet = steps.stream().anyMatch(Step::changes) ? Optional.<Refusal>empty() : remarks.whyPointless(refusals);
+        if (unmet.isPresent()) {
+            return unmet.get();
+        }
+        var end = membersAfter(steps);
+        steps.addAll(verification(starts, end));
+        return new Plan(
+                "renew certificates in " + ask.cluster(),
+                ask,
+                cluster,
+                version().toString(),
+                seen.at(),
+                seen.fingerprint(),
+                members,
+                hosts.stream().flatMap(host -> host.focus().stream()).toList(),
+                remarks.of(end.quorum()),
+                steps);
+    }
+
+    /// A member without its data has to be stopped. The gate's own remedy would need the new certificates.
+    private Refusal unsafeElection(StartVerdict.Unsafe unsafe, Refusals refusals) {
+        var why = "New certificates would let the members hold an election. ";
+        return hosts.stream()
+                .filter(host -> !host.place().unit().stopped() && hasLostData(host))
+                .findFirst()
+                .map(host -> refusals.no(
+                        why + host.at() + " would vote in it without the data that it has acknowledged.",
+                        Remedy.beforeAskingAgain(
+                                "Run `" + host.place().unit().stopCommand() + "` on " + host.at() + ".")))
+                .orElseGet(() -> refusals.no(why + unsafe.why(), unsafe.remedy()));
+    }
+
+    private boolean hasLostData(MemberHost host) {
+        return host.place()
+                        .host()
+                        .facts()
+                        .data()
+                        .filter(data -> data.wal().isEmpty() || data.damaged())
+                        .isPresent()
+                || new StartSafety(seen, host.at(), cluster, members.quorum().voters())
+                        .defect()
+                        .isPresent();
+    }
+
+    /// Whether only its expired certificates keep it out, and it needs no start.
+    boolean rejoinsByItself(MemberHost host) {
+        return !host.isHealthy()
+                && host.hasExpired()
+                && host.getsNewFiles()
+                && !host.needsRestart()
+                && !host.place().unit().stopped()
+                && !hasLostData(host);
+    }
+
+    /// A member that is down for another reason proves nothing, and must not hold up the others.
+    boolean isProvenAtOnce(MemberHost host) {
+        return !host.staysDue()
+                && !host.needsRestart()
+                && (host.isHealthy() || (isHealthUnknown() && !host.hasExpired()));
+    }
+
+    boolean isBotShutOut() {
+        return seen.exam().certificates().isOwnOverBy(seen.at());
+    }
+
+    /// Whether neither the bot nor any host can ask etcd.
+    boolean isHealthUnknown() {
+        return isBotShutOut()
+                && !(seen.health() instanceof ClusterHealth.Clear)
+                && hosts.stream()
+                        .allMatch(host -> host.found().connections().healthy().isEmpty());
+    }
+
+    private List<Step> verification(MemberStarts starts, Arithmetic end) {
+        var steps = new ArrayList<Step>();
+        var quorum = end.quorum();
+        for (var host : hosts) {
+            if (rejoinsByItself(host) || starts.includes(host)) {
+                var ports = Stream.of(Use.SERVER, Use.PEER)
+                        .filter(use -> use == Use.SERVER
+                                ? quorum.holds() && host.found().pair(use).isPresent()
+                                : host.shownPorts().contains(use))
+                        .toList();
+                served(host, ports, REJOIN_SECONDS).ifPresent(steps::add);
+            }
+        }
+        if (!quorum.holds()) {
+            return steps;
+        }
+        var title =
+                "Verify that " + quorum.healthy() + (quorum.healthy() == 1 ? " voter is" : " voters are") + " healthy";
+        if (isBotShutOut()) {
+            var asked = hosts.stream()
+                    .filter(host -> host.found().connections().healthy().isPresent()
+                            && end.seats().stream()
+                                    .anyMatch(seat ->
+                                            seat.peerUrl().equals(host.seat().peerUrl())
+                                                    && seat.voter()
+                                                    && seat.healthy()))
+                    .map(MemberHost::at)
+                    .toList();
+            if (!asked.isEmpty()) {
+                steps.add(VerifySteps.that(
+                        ask,
+                        "Ask each member on its host whether it is healthy",
+                        new CertificateCheck.HealthyOnHosts(asked),
+                        REJOIN_SECONDS));
+            }
+            return steps;
+        }
+        var isRepair = quorum.healthy() > members.quorum().healthy();
+        steps.add(VerifySteps.that(
+                ask,
+                title,
+                new ClusterCheck.HealthyVoters(quorum.healthy()),
+                isRepair ? REJOIN_SECONDS : SERVE_SECONDS));
+        if (isRepair && quorum.healthy() > 1) {
+            steps.add(VerifySteps.sameData(ask, quorum.healthy()));
+        }
+        return steps;
+    }
+
+    private Optional<Step> served(MemberHost host, List<Use> ports, int waitSeconds) {
+        return Optional.of(ports)
+                .filter(some -> !some.isEmpty())
+                .map(some -> VerifySteps.that(
+                        ask,
+                        "Verify that " + host.at() + " serves the new certificates",
+                        new CertificateCheck.Served(host.at(), some),
+                        waitSeconds));
+    }
+
+    private Arithmetic membersAfter(List<Step> steps) {
+        var after = members;
+        for (var step : steps) {
+            after = after.after(step.action().change());
+        }
+        return after;
+    }
+
+    private Version version() {
+        return seen.answered().stream()
+                .map(view -> view.status().version())
+                .min(Version::compareTo)
+                .orElseGet(() -> hosts.getFirst().place().version());
+    }
+}

@@ -1,0 +1,293 @@
+package dev.quorate.runbooks.renew;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterCertificates;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.KeyPair;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.OwnCertificateRenewal;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the card of a renewal says beside its steps: the dates, and all that the plan leaves to people.
+record RenewalRemarks(Renewal renewal, MemberStarts starts) {
+    private static final String HOSTS = "HOSTS";
+    private static final String INSPECTION =
+            "openssl x509 -noout -subject -issuer -ext subjectAltName,extendedKeyUsage -in ";
+
+    /// `end` is the quorum that is expected after the plan.
+    Remarks of(Quorum end) {
+        var remarks = new Remarks.Builder();
+        leftOut().forEach(words -> remarks.add(Remark.Kind.WARNING, words));
+        if (renewal.isHealthUnknown()) {
+            remarks.add(
+                    Remark.Kind.WARNING,
+                    "I cannot tell whether the cluster has a quorum. etcd turns me"
+                            + " away, and its hosts have neither openssl nor etcdctl.");
+        } else if (!end.holds()) {
+            remarks.add(
+                    Remark.Kind.WARNING,
+                    "The cluster has no quorum yet after this plan: " + end.healthy() + " of " + end.voters()
+                            + " members are back, and it needs " + end.majority() + ".");
+        }
+        remarks.addAll(about(this::dates));
+        if (renewal.hosts().stream().anyMatch(host -> host.source() == MemberHost.Source.COMMAND)) {
+            remarks.add("The renewal command is `"
+                    + seen().exam().certificates().command().orElseThrow() + "`. It runs as root.");
+        }
+        remarks.addAll(about(this::oldFiles));
+        remarks.addAll(about(this::process));
+        Stream.of(
+                        stillToRenew(),
+                        about(this::stillToStart),
+                        about(this::ofKubernetes),
+                        about(this::ofAuthority),
+                        ownCertificate())
+                .flatMap(List::stream)
+                .forEach(words -> remarks.add(Remark.Kind.AFTERWARDS, words));
+        return remarks.build();
+    }
+
+    /// For a plan that would change nothing: refuses it if something is still to be done.
+    Optional<Refusal> whyPointless(Refusals refusals) {
+        var due = renewal.hosts().stream().filter(MemberHost::staysDue).toList();
+        if (due.isEmpty()) {
+            return renewal.hosts().stream()
+                    .filter(MemberHost::needsRestart)
+                    .findFirst()
+                    .map(host -> refusals.no(
+                            "etcd on " + host.at() + " needs a restart to pick up its new certificates. "
+                                    + starts.whyNoRestart(host).orElseThrow(),
+                            "Restart it by hand, while the other members are healthy."));
+        }
+        var first = due.getFirst();
+        var files = first.found().pairs().stream()
+                .map(pair -> pair.files().certificate())
+                .distinct()
+                .toList();
+        return Optional.of(refusals.no(
+                "I have no new certificates for " + list(due) + ". "
+                        + first.lackForKubeadm().orElse("My configuration names no `renew-command` that makes them."),
+                Remedy.of(List.of(new Cure.ByHand(
+                                "Have the same CA sign new ones for the same names and usages. Put"
+                                        + " each beside its old file, as "
+                                        + files.getFirst() + TlsFiles.STAGED
+                                        + ", and likewise a new key. To see the old names"
+                                        + " and usages, in a root shell on " + first.at() + ":",
+                                files.stream().map(INSPECTION::concat).toList())))
+                        .thenAskAgain()));
+    }
+
+    private List<String> leftOut() {
+        return Stream.concat(
+                        absent().map(host ->
+                                MemberHost.whyLeftOut(host, seen()) + " Its certificates stay as they are."),
+                        about(host -> Optional.of("I have no new certificates for " + HOSTS + ". The old ones "
+                                                + oldEnd(host) + ".")
+                                        .filter(_ -> host.staysDue()))
+                                .stream())
+                .toList();
+    }
+
+    private Stream<Address> absent() {
+        return renewal.members().seats().stream()
+                .map(Arithmetic.Seat::peerUrl)
+                .filter(url -> renewal.hosts().stream()
+                        .noneMatch(host -> host.seat().peerUrl().equals(url)))
+                .map(Url::address);
+    }
+
+    private List<String> stillToRenew() {
+        var hosts = Stream.concat(
+                        absent(),
+                        renewal.hosts().stream().filter(MemberHost::staysDue).map(MemberHost::at))
+                .map(Address::value)
+                .collect(Collectors.joining(", "));
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of("The certificates on " + hosts + " are not renewed. Ask " + BotCommand.RENEW_CERTIFICATES
+                        + " again once I can renew them.");
+    }
+
+    private Optional<String> dates(MemberHost host) {
+        var old = "On " + HOSTS + ", the old certificates " + oldEnd(host) + ". ";
+        return switch (host.source()) {
+            case STAGED ->
+                Optional.of(
+                        old + "The new ones, which you have put beside them, end on " + end(host, KeyPair::next) + ".");
+            case COMMAND ->
+                Optional.of(old + "The command decides when the new ones end. I only take ones that" + " last longer.");
+            case KUBEADM ->
+                Optional.of(old + "The new ones end on " + Utc.date(seen().at().plus(MemberHost.KUBEADM_VALIDITY))
+                        + ", unless kubeadm's configuration sets another validity. They are " + names(host) + ".");
+            case NONE ->
+                Optional.of("On " + HOSTS + ", I check the certificates that are in place. They " + oldEnd(host) + ".")
+                        .filter(_ -> !host.staysDue());
+        };
+    }
+
+    private static String names(MemberHost host) {
+        return host.found().pairs().stream()
+                .map(pair -> pair.files().certificate().replaceFirst(".*/", ""))
+                .collect(Collectors.joining(", "));
+    }
+
+    private String oldEnd(MemberHost host) {
+        var isOver = host.found()
+                .firstEnd(KeyPair::current)
+                .filter(seen().at()::isAfter)
+                .isPresent();
+        return (isOver ? "expired on " : "end on ") + end(host, KeyPair::current);
+    }
+
+    private static String end(MemberHost host, Function<KeyPair, HostCertificates.Content> which) {
+        return host.found().firstEnd(which).map(Utc::date).orElse("an unknown day");
+    }
+
+    private Optional<String> oldFiles(MemberHost host) {
+        return Optional.of("I keep the old files on " + HOSTS + " with the ending ." + Stamp.suffix(seen())
+                        + (host.hasExpired()
+                                ? ". `abort` does not put them back, because they have expired."
+                                : ". `abort` puts them back."))
+                .filter(_ -> host.getsNewFiles());
+    }
+
+    private Optional<String> process(MemberHost host) {
+        if (starts.includes(host) && host.needsRestart()) {
+            return Optional.of("etcd on " + HOSTS + " does not pick up new files while it runs, so I restart it."
+                    + (host.isHealthy() ? "" : " That ends the connections that are still open."));
+        }
+        if (renewal.rejoinsByItself(host)) {
+            return Optional.of("etcd on " + HOSTS + " needs no restart."
+                    + (host.place().unit().isPod()
+                            ? " If kubelet has ended the pod, it may take five minutes to start" + " it again."
+                            : ""));
+        }
+        if (!host.getsNewFiles() || host.needsRestart() || starts.includes(host)) {
+            return Optional.empty();
+        }
+        if (!renewal.isProvenAtOnce(host)) {
+            return Optional.of(
+                    "etcd on " + HOSTS + " is down, so I cannot verify that it serves the new certificates.");
+        }
+        var isUnseen = Stream.of(Use.SERVER, Use.PEER)
+                .anyMatch(use ->
+                        host.found().pair(use).isPresent() && !host.shownPorts().contains(use));
+        return Optional.of("etcd on " + HOSTS + " needs no restart."
+                + (isUnseen
+                        ? " I cannot verify what each of its ports serves: one is closed to"
+                                + " me, and the host has no openssl."
+                        : ""));
+    }
+
+    private Optional<String> stillToStart(MemberHost host) {
+        if (starts.includes(host)) {
+            return Optional.empty();
+        }
+        return host.needsRestart()
+                ? starts.whyNoRestart(host)
+                        .map(why -> "etcd on " + HOSTS + " shows its old certificates until you restart it. I do not: "
+                                + why)
+                : Optional.of("etcd on " + HOSTS + " stays stopped. Ask " + BotCommand.DIAGNOSE
+                                + " how to bring it back.")
+                        .filter(_ -> host.place().unit().stopped());
+    }
+
+    /// kubeadm makes all certificates of a node on the same day.
+    private Optional<String> ofKubernetes(MemberHost host) {
+        var others = new TreeMap<>(host.found().others());
+        others.values()
+                .removeIf(chain -> chain.until()
+                        .isAfter(seen().at().plus(MemberHost.KUBEADM_VALIDITY).minus(ClusterCertificates.DUE)));
+        return others.values().stream()
+                .map(CertificateChain::until)
+                .min(Instant::compareTo)
+                .map(end -> "I do not renew these certificates of Kubernetes on " + HOSTS + ": "
+                        + String.join(", ", others.keySet()) + ". The first "
+                        + (end.isBefore(seen().at()) ? "expired on " : "ends on ") + Utc.date(end)
+                        + ". On one node after the other, run `kubeadm certs renew all`, and" + " restart the pods"
+                        + " kube-apiserver, kube-controller-manager and kube-scheduler. Then"
+                        + " copy the new admin.conf to where you use it.");
+    }
+
+    private Optional<String> ofAuthority(MemberHost host) {
+        var signed = host.found().pairs().stream()
+                .flatMap(pair -> pair.next().chain().stream())
+                .toList();
+        var relied = host.found()
+                .firstEnd(KeyPair::next)
+                .filter(_ -> host.found().hasStaged())
+                .orElseGet(() -> seen().at().plus(MemberHost.KUBEADM_VALIDITY));
+        return host.found().authorities().values().stream()
+                .flatMap(file -> file.content().stream())
+                .map(bundle -> bundle.reliedOnBy(signed).until())
+                .min(Instant::compareTo)
+                .filter(end -> host.getsNewFiles() && end.isBefore(relied.minus(ClusterCertificates.DUE)))
+                .map(end -> "The authority on " + HOSTS + " ends on " + Utc.date(end)
+                        + ", and the new certificates stop working with it. I do not renew an" + " authority.");
+    }
+
+    /// A bot on a node may use that node's own files, which the plan renews.
+    private List<String> ownCertificate() {
+        var all = seen().exam().certificates();
+        return all.own().identity().stream()
+                .filter(_ -> all.isOwnOverBy(seen().at().plus(ClusterCertificates.DUE)))
+                .filter(own -> renewal.hosts().stream()
+                        .filter(MemberHost::getsNewFiles)
+                        .flatMap(host -> host.found().pairs().stream())
+                        .noneMatch(pair ->
+                                pair.current().path().equals(own.certificate().path())
+                                        && pair.current()
+                                                .chain()
+                                                .equals(own.certificate().content())))
+                .map(own -> "My own certificate "
+                        + (renewal.isBotShutOut()
+                                ? "has expired too, so I cannot use etcd's API. "
+                                : "ends within 30 days. ")
+                        + Remedy.of(List.of(OwnCertificateRenewal.of(own, seen())))
+                                .inOneLine())
+                .toList();
+    }
+
+    /// Returns each sentence once, with all hosts to which it applies in the place of HOSTS.
+    private List<String> about(Function<MemberHost, Optional<String>> sentence) {
+        var groups = new LinkedHashMap<String, List<MemberHost>>();
+        renewal.hosts()
+                .forEach(host -> sentence.apply(host)
+                        .ifPresent(words -> groups.computeIfAbsent(words, _ -> new ArrayList<>())
+                                .add(host)));
+        return groups.entrySet().stream()
+                .map(group -> group.getKey().replaceFirst(HOSTS, list(group.getValue())))
+                .toList();
+    }
+
+    private static String list(List<MemberHost> hosts) {
+        return hosts.stream().map(host -> host.at().value()).collect(Collectors.joining(", "));
+    }
+
+    private ClusterState seen() {
+        return renewal.seen();
+    }
+}

@@ -1,0 +1,5 @@
+/// `renew certificates`.
+@NullMarked
+package dev.quorate.runbooks.renew;
+
+import org.jspecify.annotations.NullMarked;
