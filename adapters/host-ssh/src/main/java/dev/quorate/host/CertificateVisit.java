@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.StartNeeds;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -39,6 +38,7 @@ record CertificateVisit(
     /// The system's bundle of authorities fits.
     private static final String BUNDLE_BYTES = "300000";
 
+    private static final String VERSION = "/version";
     private static final String HEALTH = "/health?exclude=NOSPACE";
     private static final List<String> OF_KUBEADM =
             List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
@@ -72,7 +72,7 @@ record CertificateVisit(
         }
     }
 
-    Optional<HostCertificates> take(List<Url> peers) {
+    Optional<HostCertificates> take(List<Url> peers, boolean callsItself) {
         if (tls.pairs().isEmpty() || !tls.variables().values().stream().allMatch(ScriptArguments::isPath)) {
             return Optional.empty();
         }
@@ -87,7 +87,10 @@ record CertificateVisit(
                             .map(pair -> read(pair, files))
                             .toList());
                     var found = read(pairs, files);
-                    return connect(found, peers).map(found::with);
+                    return (callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE))
+                            .flatMap(own -> refusals(found, peers)
+                                    .map(refusing -> found.with(
+                                            new Connections(own.shown(), own.dialed(), refusing, own.healthy()))));
                 });
     }
 
@@ -207,39 +210,48 @@ record CertificateVisit(
                 new Probe.KeyPair(host, content.path(), content.keyPath()));
     }
 
-    private Optional<Connections> connect(HostCertificates found, List<Url> peers) {
+    private Optional<Connections> callOwnPorts(HostCertificates found) {
         var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
                 .flatMap(use -> found.pair(use).stream())
                 .map(KeyPair::current)
                 .min(Comparator.comparing(content ->
                         content.chain().filter(CertificateChain::servesClient).isEmpty()));
-        var peer = found.pair(Use.PEER_CLIENT).or(() -> found.pair(Use.PEER));
         var calls = new EnumMap<Use, Query>(Use.class);
-        client.ifPresent(as ->
-                tls.port(Use.SERVER).ifPresent(port -> calls.put(Use.SERVER, Query.call(port, HEALTH, as))));
-        peer.ifPresent(as ->
-                tls.port(Use.PEER).ifPresent(port -> calls.put(Use.PEER, Query.call(port, "/version", as.current()))));
-        var offers = new TreeMap<Url, Query>();
-        peer.flatMap(KeyPair::staged)
-                .ifPresent(as -> peers.forEach(port -> offers.put(port, Query.call(port, "/version", as))));
-        var health = Stream.of(plainHealth(), Optional.ofNullable(calls.get(Use.SERVER)), client.flatMap(this::etcdctl))
+        client.flatMap(as -> tls.port(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
+                .ifPresent(call -> calls.put(Use.SERVER, call));
+        towardsPeers(found)
+                .flatMap(as -> tls.port(Use.PEER).map(port -> Query.call(port, VERSION, as.current())))
+                .ifPresent(call -> calls.put(Use.PEER, call));
+        var health = Stream.of(
+                        Optional.ofNullable(calls.get(Use.SERVER)),
+                        plainHealth().or(() -> client.flatMap(this::etcdctl)))
                 .flatMap(Optional::stream)
                 .toList();
-        return ask(Stream.of(calls.values(), offers.values(), health).flatMap(Collection::stream))
-                .map(report -> {
-                    var shown = new EnumMap<Use, CertificateChain>(Use.class);
-                    calls.forEach((use, call) -> call.chainIn(report).ifPresent(chain -> shown.put(use, chain)));
-                    offers.values().removeIf(offer -> !isRefused(offer, report));
-                    return new Connections(
-                            shown,
-                            Optional.empty(),
-                            List.copyOf(offers.keySet()),
-                            health.stream()
-                                    .map(query -> query.in(report))
-                                    .filter(answer -> !answer.pairs().isEmpty())
-                                    .map(CertificateVisit::isHealthy)
-                                    .reduce(Boolean::logicalOr));
-                });
+        return ask(Stream.concat(calls.values().stream(), health.stream())).map(report -> {
+            var shown = new EnumMap<Use, CertificateChain>(Use.class);
+            calls.forEach((use, call) -> call.chainIn(report).ifPresent(chain -> shown.put(use, chain)));
+            var healthy = health.stream()
+                    .map(query -> query.in(report))
+                    .filter(answer -> !answer.pairs().isEmpty())
+                    .map(CertificateVisit::isHealthy)
+                    .reduce(Boolean::logicalOr);
+            return new Connections(shown, Optional.empty(), List.of(), healthy);
+        });
+    }
+
+    /// Returns the peers that turn the new peer certificate away.
+    private Optional<List<Url>> refusals(HostCertificates found, List<Url> peers) {
+        return towardsPeers(found)
+                .flatMap(KeyPair::staged)
+                .map(as -> ask(peers.stream().map(port -> Query.call(port, VERSION, as)))
+                        .map(report -> peers.stream()
+                                .filter(port -> isRefused(Query.call(port, VERSION, as), report))
+                                .toList()))
+                .orElseGet(() -> Optional.of(List.of()));
+    }
+
+    private static Optional<KeyPair> towardsPeers(HostCertificates found) {
+        return found.pair(Use.PEER_CLIENT).or(() -> found.pair(Use.PEER));
     }
 
     /// kubeadm's etcd has such a port, for kubelet's probes. In another container, the address is not the host's.

@@ -85,7 +85,7 @@ final class Logs {
         if (!(link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited)
                 || stream.tail().isEmpty()) {
             return new Probe.Result.Untried(
-                    "I did not get through its log, so run `etcdutl check v2store` of 3.5 there");
+                    "I did not get through its log, so run `etcdutl check v2store` of 3.5.32 or a later 3.5 there");
         }
         return stream.replaysV2()
                 ? new Probe.Result.Unmet("its log has requests of the v2 API, and the installed 3.6 panics at them")

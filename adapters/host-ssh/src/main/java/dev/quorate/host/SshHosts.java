@@ -83,7 +83,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
+    public Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
         var link = link(host.address());
         var until = Deadline.in(deadline);
         return host.unit()
@@ -94,7 +95,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
                                         ? Optional.of(exited.out())
                                         : Optional.empty(),
                                 probes -> new HostTrial(redaction, "").run(probes, link, until))
-                        .take(peers));
+                        .take(peers, callsItself));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +32,5 @@ public record ClusterCertificates(Optional<String> command, Credentials own, Map
                 .filter(host -> host.getValue().connections().healthy().orElse(false))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /// Whether the bot's own certificate ends before that time.
-    public boolean isOwnOverBy(Instant time) {
-        return own.identity()
-                .flatMap(identity -> identity.certificate().content())
-                .filter(chain -> chain.until().isBefore(time))
-                .isPresent();
     }
 }

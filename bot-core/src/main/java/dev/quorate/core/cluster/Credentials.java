@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /// What the bot is configured to show to a cluster, as far as it is no secret.
@@ -7,7 +8,13 @@ public record Credentials(Optional<Pem> authority, Optional<Identity> identity, 
 
     public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /// A file on the bot's machine. `content` is empty if it cannot be read or holds no certificate.
+    public boolean endsBefore(Instant time) {
+        return identity.flatMap(own -> own.certificate().content())
+                .filter(chain -> chain.until().isBefore(time))
+                .isPresent();
+    }
+
+    /// A file with certificates. `content` is empty if it cannot be read or holds no certificate.
     public record Pem(String path, Optional<CertificateChain> content) {
         /// Without a login, etcd takes the common name of a client's certificate for the user.
         public Optional<String> commonName() {

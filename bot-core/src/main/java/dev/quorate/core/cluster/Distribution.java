@@ -3,6 +3,7 @@ package dev.quorate.core.cluster;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A Kubernetes distribution that manages etcd's members itself and has its own repair procedures.
 public enum Distribution {
@@ -46,6 +47,15 @@ public enum Distribution {
     public static Optional<Distribution> named(String word) {
         return Arrays.stream(values())
                 .filter(one -> one.word.equalsIgnoreCase(word))
+                .findFirst();
+    }
+
+    /// One host is enough to identify the distribution for all, including those that are down.
+    public static Optional<Distribution> in(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host.seen().stream())
+                .flatMap(facts ->
+                        facts.owner() instanceof HostView.Foreign(var name) ? named(name).stream() : Stream.empty())
                 .findFirst();
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 /// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
 ///
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
+/// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
 
 public record Examination(
         Map<Address, HostExam> hosts,
@@ -14,7 +15,8 @@ public record Examination(
         List<OpenRun> runs,
         Past past,
         Duration lostLately,
-        ClusterCertificates certificates) {
+        ClusterCertificates certificates,
+        Optional<Distribution> manager) {
 
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
@@ -42,23 +44,31 @@ public record Examination(
             List<OpenRun> runs,
             Past past,
             Duration lostLately) {
-        this(hosts, endpoints, runs, past, lostLately, ClusterCertificates.NONE);
+        this(hosts, endpoints, runs, past, lostLately, ClusterCertificates.NONE, Optional.empty());
     }
 
     public Examination with(ClusterCertificates read) {
-        return new Examination(hosts, endpoints, runs, past, lostLately, read);
+        return new Examination(hosts, endpoints, runs, past, lostLately, read, manager);
+    }
+
+    public Examination managedBy(Optional<Distribution> configured) {
+        return new Examination(hosts, endpoints, runs, past, lostLately, certificates, configured);
+    }
+
+    public Examination withEndpoints(Map<Url, Vitals> read) {
+        return new Examination(hosts, read, runs, past, lostLately, certificates, manager);
     }
 
     public Examination slowedBy(Duration lost) {
-        return new Examination(hosts, endpoints, runs, past, lost, certificates);
+        return new Examination(hosts, endpoints, runs, past, lost, certificates, manager);
     }
 
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past, lostLately, certificates);
+        return new Examination(hosts, endpoints, open, past, lostLately, certificates, manager);
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates);
+        return new Examination(hosts, endpoints, runs, remembered, lostLately, certificates, manager);
     }
 
     /// The one run that holds the cluster, if there is one.

@@ -23,6 +23,9 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     private static final long ALWAYS_WORTH_BYTES = 1L << 30;
 
     /// kubeadm's liveness probe kills etcd after 8 failures of 15 s.
+    ///
+    /// @deprecated Use [#limitReachedBy].
+    @Deprecated
     public static final Duration PROBE = Duration.ofMinutes(2);
 
     /// Returns those of the healthy voters.
@@ -149,16 +152,24 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
                 .map(count -> 1000 * sample.of(Metric.DEFRAG_SECONDS).orElse(0L) / count);
     }
 
-    /// Whether kubelet may kill it during a pause this long. A foretold pause can be off by a factor of two. Where
-    /// the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.
+    /// Whether its etcd may be ended during a pause this long.
     public boolean outlastsProbe(Duration pause) {
-        var isProbed = seen.facts(endpoint().address())
+        return limitReachedBy(pause).isPresent();
+    }
+
+    /// Where the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.
+    public Optional<PauseLimit> limitReachedBy(Duration pause) {
+        var isPod = seen.facts(endpoint().address())
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) -> unit.isPod();
                     case HostView.Foreign(var name) -> name.contains("kubelet");
                     case HostView.Nobody _ -> false;
                 })
                 .orElseGet(() -> servesKubernetes(seen).orElse(false));
-        return isProbed && pause.multipliedBy(2).compareTo(PROBE) > 0;
+        return Distribution.in(seen)
+                .or(() -> seen.exam().manager())
+                .flatMap(PauseLimit::of)
+                .or(() -> Optional.of(PauseLimit.KUBEADM).filter(_ -> isPod))
+                .filter(limit -> limit.isReachedBy(pause));
     }
 }

@@ -128,7 +128,9 @@ public enum VersionEffect {
             Moment.UPGRADING,
             "3.5",
             "writes entries into its log with `--enable-v2` that 3.6 panics at",
-            "take `--enable-v2` away while it is 3.5, and go on when `etcdutl check v2store` finds nothing",
+            "take `--enable-v2` away while it is 3.5, and restart it once with `--snapshot-count=1`, so that a"
+                    + " snapshot cleans the log. Go on when `etcdutl check v2store` of 3.5.32 or a later 3.5 finds"
+                    + " nothing; older ones do not read the log",
             "etcd.io/docs/v3.6/upgrades/upgrade_3_6"),
     TOO_OLD_BESIDE_3_7(
             Moment.UPGRADING,

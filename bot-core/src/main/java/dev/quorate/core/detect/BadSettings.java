@@ -3,6 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -75,7 +76,7 @@ final class BadSettings implements HostCause {
                         UNKNOWN,
                         UNKNOWN_FLAG,
                         line -> unknown(host, line.group(1)),
-                        line -> cures.edit("correct or take out --" + line.group(1))))
+                        line -> cures.edit(withoutUnknown(host, line.group(1)))))
                 .or(() -> list(host))
                 .or(() -> errors.find(
                                 CIPHERS,
@@ -115,6 +116,17 @@ final class BadSettings implements HostCause {
                 .flatMap(unit -> unit.setting("ETCD_CIPHER_SUITES"))
                 .filter(suites -> !suites.isEmpty() && !suites.contains("_WITH_AES_128_GCM_SHA256"))
                 .isPresent();
+    }
+
+    private static String withoutUnknown(ExaminedHost host, String flag) {
+        return RenamedFlag.of(flag)
+                .filter(_ -> host.view()
+                        .facts()
+                        .etcdVersion()
+                        .flatMap(version -> DroppedFlags.of(flag, version))
+                        .isPresent())
+                .flatMap(renamed -> host.unit().map(renamed::replacementIn))
+                .orElse("correct or take out --" + flag);
     }
 
     private static String unknown(ExaminedHost host, String flag) {

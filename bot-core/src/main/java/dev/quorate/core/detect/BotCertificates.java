@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -123,7 +124,7 @@ final class BotCertificates implements Detector {
                     var name = "My own certificate " + identity.certificate().path();
                     if (chain.until().isBefore(seen.at())) {
                         return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
-                                .curedBy(OwnCertificateRenewal.of(identity, seen)));
+                                .curedBy(renewal(identity, seen)));
                     }
                     return chain.from().isAfter(seen.at())
                             ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
@@ -219,5 +220,15 @@ final class BotCertificates implements Detector {
                 .flatMap(member ->
                         member.vitals().clientPort() instanceof Contact.Tls tls ? Stream.of(tls) : Stream.empty())
                 .toList();
+    }
+
+    /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.
+    private static Cure renewal(Credentials.Identity identity, ClusterState seen) {
+        return CertificateDates.expiredOnMembers(seen)
+                        .anyMatch(finding -> finding.cures().getFirst().asks(BotCommand.RENEW_CERTIFICATES))
+                ? new Cure.Command(
+                        "Renew the members' certificates first. The plan also gives the commands for my own.",
+                        BotCommand.RENEW_CERTIFICATES)
+                : OwnCertificateRenewal.of(identity, seen);
     }
 }

@@ -89,6 +89,11 @@ final class CertificateDates implements Detector {
         return found;
     }
 
+    static Stream<Finding> expiredOnMembers(ClusterState seen) {
+        return new CertificateDates()
+                .in(seen).stream().filter(finding -> finding.code().equals(EXPIRED) && finding.matters());
+    }
+
     /// Finds an authority that has expired, with only the cure for that.
     static Optional<Finding> expiredAuthority(ClusterState seen) {
         return Patient.all(seen).stream()

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.StartTrial.Kind;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import dev.quorate.core.cluster.UnitUrls;
@@ -73,7 +74,9 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
                         .flatMap(flag -> edit(
                                 "etcd " + version + " is installed, which no longer has the flag --"
                                         + Figures.foreign(flag),
-                                "take that flag out")));
+                                RenamedFlag.of(flag)
+                                        .map(renamed -> renamed.replacementIn(unit))
+                                        .orElse("take that flag out"))));
     }
 
     /// 3.6 ignores the variable, but not what 3.5 has written with it.

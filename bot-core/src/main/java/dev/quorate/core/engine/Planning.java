@@ -15,7 +15,6 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What is decided about an ask from a look alone, for a person's ask and for the advisor's alike.
 public final class Planning {
@@ -72,14 +71,7 @@ public final class Planning {
                                 manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear))));
     }
 
-    /// One host is enough to identify the distribution for all, including those that are down.
     static Optional<Distribution> manager(Inventory cluster, ClusterState seen) {
-        return cluster.manager()
-                .or(() -> seen.hosts().stream()
-                        .flatMap(host -> host.seen().stream())
-                        .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name)
-                                ? Distribution.named(name).stream()
-                                : Stream.empty())
-                        .findFirst());
+        return cluster.manager().or(() -> Distribution.in(seen));
     }
 }

@@ -1,12 +1,12 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.run.Entry;
@@ -39,7 +39,7 @@ public final class Summary {
                 SetAsideText.of(progress.request().plan(), entries)
                         + SetAsideText.stranded(progress.request().plan())
                         + certificates(progress.request().plan(), verified)
-+ full(verified)
+                        + full(verified)
                         + afterwards(progress.request().plan())
                         + endpoints(progress.request().plan())
                         + upgrade(progress.request().plan())
@@ -52,15 +52,16 @@ public final class Summary {
     private static String afterwards(Plan plan) {
         return plan.typedRemarks()
                 .words(Remark.Kind.AFTERWARDS)
-                .map(" "::concat)
-                .collect(Collectors.joining());
+                .map(words -> " " + words)
+                .collect(Collectors.joining("\n"));
     }
 
     /// Only the run knows when the certificates end that a program has made.
     private static String certificates(Plan plan, List<RunEvent.Verified> verified) {
         return verified.stream()
                 .filter(one -> plan.step(one.mark().step()).after() instanceof CertificateCheck.NewInPlace)
-                .map(one -> " " + Sentences.capital(one.proof()) + ".")
+                .map(one -> " " + Character.toUpperCase(one.proof().charAt(0))
+                        + one.proof().substring(1) + ".")
                 .collect(Collectors.joining());
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads on all hosts what a renewal of certificates needs. Where a host cannot call its own ports, the bot does.
-record CertificateLook(ClusterReader cluster) {
+record CertificateLook(ClusterReader cluster, boolean withPorts) {
     private static final Duration HOST = Duration.ofSeconds(30);
     private static final Duration PORT = Duration.ofSeconds(2);
 
@@ -28,27 +28,32 @@ record CertificateLook(ClusterReader cluster) {
                 .map(HostView.Reached.class::cast)
                 .filter(host -> endpoint(host.address(), seen).isPresent() || isListed(host.address(), seen))
                 .toList();
-        var read = new ConcurrentHashMap<Address, HostCertificates>();
-        var _ = BatchRunner.each(
-                members, host -> on(host, members, seen).map(found -> read.put(host.address(), found)));
         var own = cluster.etcd()
                 .vitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
                 .credentials();
+        // Only the hosts can tell a bot without a valid certificate how the cluster is.
+        var callsItself = withPorts || own.endsBefore(seen.at());
+        var read = new ConcurrentHashMap<Address, HostCertificates>();
+        var _ = BatchRunner.each(
+                members,
+                host -> cluster.hosts()
+                        .readCertificates(host, peersOf(host, members), callsItself, HOST)
+                        .map(found -> read.put(host.address(), withPorts ? withHandshakes(found, host, seen) : found)));
         return seen.with(
                 seen.exam().with(new ClusterCertificates(cluster.inventory().renewalCommand(), own, read)));
     }
 
-    private Optional<HostCertificates> on(HostView.Reached host, List<HostView.Reached> members, ClusterState seen) {
-        var peers = members.stream()
+    private static List<Url> peersOf(HostView.Reached host, List<HostView.Reached> members) {
+        return members.stream()
                 .filter(other -> !other.equals(host))
                 .flatMap(other -> peerPort(other).stream())
                 .toList();
-        return cluster.hosts().readCertificates(host, peers, HOST).map(found -> {
-            var made = found.connections().and(Use.SERVER, handshake(endpoint(host.address(), seen)));
-            // etcd logs the bot's visit to its peer port as a rejected connection.
-            return found.with(
-                    made.shown().containsKey(Use.PEER) ? made : made.and(Use.PEER, handshake(peerPort(host))));
-        });
+    }
+
+    /// etcd logs the bot's visit to its peer port as a rejected connection.
+    private HostCertificates withHandshakes(HostCertificates found, HostView host, ClusterState seen) {
+        var made = found.connections().and(Use.SERVER, handshake(endpoint(host.address(), seen)));
+        return found.with(made.shown().containsKey(Use.PEER) ? made : made.and(Use.PEER, handshake(peerPort(host))));
     }
 
     private Contact handshake(Optional<Url> port) {

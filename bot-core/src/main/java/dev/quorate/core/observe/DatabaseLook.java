@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberQuota;
@@ -108,7 +107,7 @@ public record DatabaseLook(ClusterReader cluster) {
             var asked = seen.endpoints().stream()
                     .map(view -> threads.submit(() -> Map.entry(view.endpoint(), vitals(view, seen))))
                     .toList();
-            return with(seen, Observer.all(asked));
+            return with(seen.with(seen.exam().managedBy(cluster.inventory().manager())), Observer.all(asked));
         }
     }
 
@@ -168,11 +167,6 @@ public record DatabaseLook(ClusterReader cluster) {
     private static ClusterState with(ClusterState seen, List<Map.Entry<Url, Vitals>> read) {
         var all = new HashMap<>(seen.exam().endpoints());
         read.forEach(one -> all.put(one.getKey(), one.getValue()));
-        return seen.with(new Examination(
-                        seen.exam().hosts(),
-                        all,
-                        seen.exam().runs(),
-                        seen.exam().past())
-                .with(seen.exam().certificates()));
+        return seen.with(seen.exam().withEndpoints(all));
     }
 }

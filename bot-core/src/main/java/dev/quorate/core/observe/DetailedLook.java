@@ -69,8 +69,8 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         if (wanted.contains(Detail.ELECTION) && closer.health() instanceof ClusterHealth.NoQuorum) {
             closer = new StoredData(cluster, clock).anewForElection(closer);
         }
-        if (wanted.contains(Detail.RENEWAL)) {
-            closer = new CertificateLook(cluster).in(closer);
+        if (wanted.contains(Detail.RENEWAL) || wanted.contains(Detail.RENEWAL_PORTS)) {
+            closer = new CertificateLook(cluster, wanted.contains(Detail.RENEWAL_PORTS)).in(closer);
         }
         if (wanted.contains(Detail.DATABASES)) {
             closer = new DatabaseLook(cluster).sampled(closer);

@@ -106,7 +106,9 @@ public sealed interface CertificateCheck extends Check {
                     found -> found.hasStaged()
                                     || found.fingerprint(KeyPair::current).equals(oldFingerprint)
                             ? Verdict.not("the new certificates are not in place on " + host)
-                            : judged(new CertificateReview(seen, host, found).ofCurrent(), "the certificates on " + host + " now end on " + end(found, KeyPair::current)));
+                            : judged(
+                                    new CertificateReview(seen, host, found).ofCurrent(),
+                                    "the certificates on " + host + " now end on " + end(found, KeyPair::current)));
         }
     }
 
@@ -116,6 +118,11 @@ public sealed interface CertificateCheck extends Check {
         public String words() {
             return "the names, usages, keys, chain and dates of the certificates on " + host
                     + " are right, and the members and I trust them";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.RENEWAL_PORTS);
         }
 
         @Override
@@ -141,6 +148,11 @@ public sealed interface CertificateCheck extends Check {
             return "new connections to the "
                     + ports.stream().map(Served::name).collect(Collectors.joining(" and the ")) + " of " + host
                     + " get the new certificate";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.RENEWAL_PORTS);
         }
 
         @Override
@@ -176,6 +188,11 @@ public sealed interface CertificateCheck extends Check {
         public String words() {
             return "etcd is healthy on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
                     + ", when it is asked from its own host";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.RENEWAL_PORTS);
         }
 
         @Override

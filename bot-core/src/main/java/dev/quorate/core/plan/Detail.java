@@ -32,8 +32,10 @@ public enum Detail {
 
     /// For planning: the hashes of the healthy voters, also while another voter is down.
     HASHES_IF_DEGRADED,
-    /// For a renewal: each host's certificate files, the new ones beside them, and what its ports show.
+    /// For a renewal: each host's certificate files, and the new ones beside them.
     RENEWAL,
+    /// RENEWAL, and what each member's ports show. Without a quorum, a client port keeps each caller waiting.
+    RENEWAL_PORTS,
     /// Without a quorum, where the log of each member ends, also while it runs.
     ELECTION
 }

@@ -1,5 +1,7 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.VersionEffect;
+
 /// What people read about a probe.
 final class ProbeText {
     private ProbeText() {}
@@ -52,10 +54,8 @@ final class ProbeText {
                 "Pull the image with " + engine.replace("ctr", "crictl") + " on " + host + ", or correct its name.";
             case Probe.Kubelet(var host, _) -> "Correct that on " + host + ", and do not restart kubelet before.";
             case Probe.WithoutV2(var host, _) ->
-                "Install 3.5 on " + host
-                        + " again. Move any v2 keys to the v3 API, and restart etcd without `--enable-v2`."
-                        + " Its next snapshot cleans the log, and a lower `--snapshot-count` brings that sooner."
-                        + " Go on when `etcdutl check v2store` finds nothing.";
+                "Install 3.5 on " + host + " again, and move any v2 keys to the v3 API. Then "
+                        + VersionEffect.V2_WRITES_STOP_START.remedy() + ".";
             case Probe.Flags(var host, _, _, _) ->
                 "Correct that on " + host + ". After a change of the unit, reload systemd.";
             case Probe.RestoreTool(var host, _, _, _) ->

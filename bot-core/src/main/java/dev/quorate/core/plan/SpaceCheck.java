@@ -48,9 +48,10 @@ public sealed interface SpaceCheck extends Check {
                 return Verdict.not("the data disk of " + database.where() + " has " + Amounts.bytes(disk)
                         + " free, and the new file needs " + Amounts.bytes(needed));
             }
-            if (database.outlastsProbe(pause)) {
-                return Verdict.never(database.where() + " would not answer for about " + Amounts.seconds(pause)
-                        + ", and kubeadm's liveness probe may kill it meanwhile");
+            var limit = database.limitReachedBy(pause);
+            if (limit.isPresent()) {
+                return Verdict.never(database.where() + " would not answer for about " + Amounts.seconds(pause) + ". "
+                        + limit.get().words());
             }
             return database.sendsSnapshot()
                     ? Verdict.not(database.where() + " is sending a snapshot, which would prolong its pause")

@@ -32,8 +32,9 @@ public interface ForwardingHostReader extends HostReader {
     }
 
     @Override
-    default Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
-        return hosts().readCertificates(host, peers, deadline);
+    default Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
+        return hosts().readCertificates(host, peers, callsItself, deadline);
     }
 
     @Override

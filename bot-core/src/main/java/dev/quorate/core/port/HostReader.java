@@ -27,10 +27,11 @@ public interface HostReader {
     /// because of the host, and returns within the deadline; empty if the host did not answer.
     Optional<HostExam> examine(HostView.Reached host, Duration deadline);
 
-    /// Reads the certificate files of the etcd that this look found, and makes new connections from there: to its
-    /// own ports, and with a new peer certificate to `peers`. Empty if the host did not answer within the deadline,
-    /// or its settings name no certificate. Changes nothing.
-    default Optional<HostCertificates> readCertificates(HostView.Reached host, List<Url> peers, Duration deadline) {
+    /// Reads the certificate files of the etcd that this look found. It calls `peers` from there with a new peer
+    /// certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the
+    /// deadline, or its settings name no certificate. Changes nothing.
+    default Optional<HostCertificates> readCertificates(
+            HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
         return Optional.empty();
     }
 

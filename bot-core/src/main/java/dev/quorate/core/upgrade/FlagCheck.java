@@ -5,11 +5,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +23,18 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
         var steps = new ArrayList<String>();
         for (var member : old()) {
             unit(member).ifPresent(unit -> {
-                var written = written(unit);
+                var renamed = RenamedFlag.ALL.stream()
+                        .filter(flag -> isDropped(flag.name())
+                                && !written(unit, flag.name()::equals).isEmpty())
+                        .map(flag -> flag.replacementIn(unit))
+                        .toList();
+                if (!renamed.isEmpty()) {
+                    steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)
+                            + ". Then restart it: " + to.line()
+                            + " exits at the old flag, and ignores the old variable.");
+                }
+                var written = written(
+                        unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
                 if (!written.isEmpty()) {
                     steps.add("Take " + String.join(", ", written) + " out of the settings of etcd on " + member.where()
                             + " and restart it: " + to.line()
@@ -49,7 +62,10 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                                 + (hidden.size() == now.members().size() ? "any host" : String.join(", ", hidden))
                                 + ": look there for "
                                 + String.join(", ", flags.flags())
-                                + ", which " + to.line() + " no longer knows.")
+                                + ", which " + to.line() + " no longer knows."
+                                + (RenamedFlag.ALL.stream().anyMatch(flag -> flags.has(flag.name()))
+                                        ? " Replace those that have a successor: `etcd --help` names it."
+                                        : ""))
                         .toList();
     }
 
@@ -70,18 +86,18 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                 .findFirst();
     }
 
-    private List<String> written(HostView.UnitFacts unit) {
+    private List<String> written(HostView.UnitFacts unit, Predicate<String> isMeant) {
         var flags = unit.expanded(unit.arguments()).stream()
                 .filter(word -> word.startsWith("-"))
                 .map(word -> word.replaceFirst("^--?", "").replaceFirst("=.*$", ""))
-                .filter(this::isDropped)
+                .filter(isMeant)
                 .map(name -> "--" + name);
         var variables = unit.environment().keySet().stream()
                 .filter(name -> name.startsWith(VARIABLE))
-                .filter(name -> isDropped(setting(name)));
+                .filter(name -> isMeant.test(setting(name)));
         var lines = unit.configFile().stream()
                 .flatMap(file -> file.settings().keySet().stream()
-                        .filter(this::isDropped)
+                        .filter(isMeant)
                         .map(name -> name + " (in " + file.path() + ")"));
         return Stream.of(flags, variables, lines).flatMap(all -> all).distinct().collect(Collectors.toList());
     }

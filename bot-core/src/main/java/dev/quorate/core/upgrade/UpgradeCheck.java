@@ -233,6 +233,11 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         if (now.versions().stream().noneMatch(to::isLineOf)) {
             next.add("Save a snapshot first: there is no plain way back once all members run " + to.line() + ".");
         }
+        if (!toRead(now, to).isEmpty()) {
+            next.add("If a member ever ran with `--enable-v2`, upgrade with " + BotCommand.RESTART_MEMBERS
+                    + ", which reads each log first. By hand, run `etcdutl check v2store` of 3.5.32 or a later 3.5"
+                    + " before: older ones miss the entries that 3.6 panics at.");
+        }
         var newest = "the newest " + to.line()
                 + VersionEffect.firstWithout(to.major(), to.minor())
                         .map(version -> " (" + version + " or later has none of the faults I know)")

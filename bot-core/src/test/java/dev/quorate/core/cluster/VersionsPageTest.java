@@ -35,6 +35,17 @@ final class VersionsPageTest {
                                 .collect(Collectors.joining()));
     }
 
+    @Test
+    void the_page_has_every_successor() throws IOException {
+        holds(
+                "<!-- table of successors -->\n",
+                "| gone | write instead |\n|---|---|\n"
+                        + RenamedFlag.ALL.stream()
+                                .map(flag -> "| `--" + flag.name() + "` | "
+                                        + (flag.isGate() ? "the feature gate `" : "`--") + flag.successor() + "` |\n")
+                                .collect(Collectors.joining()));
+    }
+
     private static void holds(String start, String table) throws IOException {
         var page = Files.readString(PAGE);
         var from = page.indexOf(start) + start.length();

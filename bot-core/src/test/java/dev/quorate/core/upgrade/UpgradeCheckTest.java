@@ -150,9 +150,33 @@ final class UpgradeCheckTest {
         assertThat(answer(scene, "3.6"))
                 .contains(" 1 Take --enable-v2, --proxy out of the settings of etcd on 10.0.1.1 and restart it: 3.6"
                         + " exits")
-                .contains("`etcdutl check v2store` finds nothing")
+                .contains("`--snapshot-count=1`", "`etcdutl check v2store` of 3.5.32 or a later 3.5 finds nothing")
                 .contains(" 2 Take ETCD_PROXY out of the settings of etcd on 10.0.1.2")
                 .contains("! I did not see the settings of etcd on 10.0.1.3: look there for --enable-v2, ");
+    }
+
+    @Test
+    void a_flag_with_a_successor_is_replaced_in_its_own_spelling_and_never_just_taken_out() {
+        var scene = running("3.6.17", "3.6.17", "3.6.17")
+                .host(
+                        1,
+                        host -> host.arguments = List.of(
+                                "/usr/bin/etcd",
+                                "--experimental-initial-corrupt-check",
+                                "--experimental-txn-mode-write-with-shared-buffer=false",
+                                "--experimental-watch-progress-notify-interval=5s"))
+                .host(2, host -> host.environment.put("ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION", "true"))
+                .host(3, host -> host.environment.put("ETCD_EXPERIMENTAL_UNHEARD_OF", "true"));
+        assertThat(answer(scene, "3.7"))
+                .contains(
+                        "replace --experimental-initial-corrupt-check with InitialCorruptCheck=true in the one list"
+                                + " --feature-gates",
+                        "with TxnModeWriteWithSharedBuffer=false in",
+                        "with --watch-progress-notify-interval",
+                        "replace ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION with"
+                                + " ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION",
+                        "Take ETCD_EXPERIMENTAL_UNHEARD_OF out")
+                .doesNotContain("Take --experimental", "Take ETCD_EXPERIMENTAL_PEER");
     }
 
     @Test

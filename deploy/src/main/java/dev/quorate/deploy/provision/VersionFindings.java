@@ -1,6 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.deploy.check.CheckLine;
@@ -18,7 +19,11 @@ record VersionFindings(HostUnit unit, Settings settings, Version version) {
                         .ifPresent(dropped -> findings.add(CheckLine.fail(
                                 unit.label() + ": etcd " + dropped.since() + " and newer refuse to start with --" + flag
                                         + ", which was removed",
-                                "remove it"))));
+                                RenamedFlag.of(flag)
+                                        .map(renamed -> renamed.replacement(
+                                                "--"::concat,
+                                                settings.flags().values().getOrDefault(flag, "")))
+                                        .orElse("remove it")))));
         if (settings.variables().containsKey("ETCD_DISCOVERY") && VersionEffect.DISCOVERY_IGNORED.in(version)) {
             findings.add(CheckLine.fail(
                     unit.label() + ": etcd " + version + " " + VersionEffect.DISCOVERY_IGNORED.effect() + " ("

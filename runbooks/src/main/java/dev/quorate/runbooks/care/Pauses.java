@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.PauseLimit;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
@@ -42,6 +43,9 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
 
     /// kube-apiserver fails its own check of etcd after this.
     private static final Duration API_SERVER = Duration.ofSeconds(2);
+
+    /// Kubernetes' controller manager and scheduler exit when they cannot renew their lease for this long.
+    private static final Duration LEASE = Duration.ofSeconds(10);
 
     /// `bytes` is what the member has to copy.
     record Pause(MemberDatabase of, long bytes) {
@@ -139,17 +143,31 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
     }
 
     private Optional<Refusal> probe(Pause one, Refusals refusals) {
-        var at = one.of().where();
-        return Optional.of(one)
-                .filter(_ -> areSure && one.of().outlastsProbe(one.time()))
-                .map(_ -> refusals.no(
-                        at + " would not answer for about " + Amounts.seconds(one.time())
-                                + ", or twice as long on a slow disk." + " kubeadm's liveness probe kills etcd after "
-                                + MemberDatabase.PROBE.toSeconds() + " s.",
-                        "Work on one member at a time, while all others are healthy. If etcd is a pod, raise the"
-                                + " probe's `failureThreshold` in "
-                                + Container.MANIFEST + ", which restarts it. Then run `etcdctl --endpoints="
-                                + one.of().endpoint() + " --command-timeout=30m defrag` with your certificates."));
+        return one.of()
+                .limitReachedBy(one.time())
+                .filter(_ -> areSure)
+                .map(limit -> refusals.no(
+                        one.of().where() + " would not answer for about " + Amounts.seconds(one.time())
+                                + ", or twice as long on a slow disk. " + limit.words() + ".",
+                        "Work on one member at a time, while all others are healthy. " + byHand(limit, one.of())));
+    }
+
+    private static String byHand(PauseLimit limit, MemberDatabase one) {
+        var online = " Then run `etcdctl --endpoints=" + one.endpoint()
+                + " --command-timeout=30m defrag` with your certificates.";
+        var offline = "Stop k3s on that server, run `etcdutl defrag --data-dir /var/lib/rancher/k3s/server/db/etcd`"
+                + " of etcd's own version, and start k3s again.";
+        return switch (limit) {
+            case KUBEADM ->
+                "If etcd is a pod, raise the probe's `failureThreshold` in " + Container.MANIFEST
+                        + ", which restarts it." + online;
+            case RKE2 ->
+                "Raise the failure threshold of etcd's liveness probe in RKE2's configuration, and restart RKE2 there."
+                        + online;
+            case K3S -> offline;
+            case K3S_OR_RKE2 ->
+                offline + " For RKE2, set `managed-by: rke2` in my configuration instead, and ask again.";
+        };
     }
 
     /// While writes are refused, the risk is the smaller harm.
@@ -263,10 +281,18 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         if (now.health().quorum().healthy() == 1) {
             return "WARNING: No other member serves meanwhile, so all clients wait.";
         }
-        var isLong = all.stream().anyMatch(one -> one.time().compareTo(API_SERVER) > 0);
+        var longest = all.stream()
+                .map(Pause::time)
+                .filter(_ -> MemberDatabase.servesKubernetes(now.seen()).orElse(false))
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
         return "A blocked member still votes, and its clients wait or go to another."
-                + (isLong && MemberDatabase.servesKubernetes(now.seen()).orElse(false)
+                + (longest.compareTo(API_SERVER) > 0
                         ? " An API server that knows only its local member, as with kubeadm, is not ready meanwhile."
+                        : "")
+                + (longest.multipliedBy(2).compareTo(LEASE) > 0
+                        ? " A pause of more than " + LEASE.toSeconds()
+                                + " s can restart the controller manager and the scheduler beside it."
                         : "")
                 + " If an election makes a member leader before its turn, I move the lead again.";
     }

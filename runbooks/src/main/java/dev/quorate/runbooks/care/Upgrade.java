@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
@@ -171,7 +172,11 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
             return names.isEmpty()
                     ? Optional.empty()
                     : Optional.of("WARNING: etcd " + step.to() + " ignores these settings on "
-                            + restart.place().address() + ": " + String.join(", ", names) + ".");
+                            + restart.place().address() + ": " + String.join(", ", names) + "."
+                            + names.stream()
+                                    .flatMap(name -> RenamedFlag.of(name).stream())
+                                    .map(flag -> " To keep it, " + flag.replacementIn(unit) + ".")
+                                    .collect(Collectors.joining()));
         });
     }
 

@@ -109,6 +109,9 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
         if (found.files().stream().anyMatch(path -> path.startsWith("/run/credentials/"))) {
             return Source.NONE;
         }
+        if (isRenewedAlready()) {
+            return Source.NONE;
+        }
         if (seen.exam().certificates().command().isPresent()) {
             return Source.COMMAND;
         }
@@ -117,6 +120,16 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                         && !filesForKubeadm().isEmpty()
                 ? Source.KUBEADM
                 : Source.NONE;
+    }
+
+    /// When a plan is asked again for a host that was away, the others do not need another turn.
+    private boolean isRenewedAlready() {
+        var soon = seen.at().plus(ClusterCertificates.DUE);
+        var late = seen.at().plus(KUBEADM_VALIDITY).minus(ClusterCertificates.DUE);
+        return found.firstEnd(KeyPair::current).filter(late::isBefore).isPresent()
+                && seen.exam().certificates().hosts().values().stream()
+                        .flatMap(other -> other.firstEnd(KeyPair::current).stream())
+                        .anyMatch(soon::isAfter);
     }
 
     boolean getsNewFiles() {

@@ -48,7 +48,7 @@ public final class RenewCertificates implements Runbook {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL);
+        return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL_PORTS);
     }
 
     @Override
@@ -69,7 +69,8 @@ public final class RenewCertificates implements Runbook {
             Ask ask, ClusterState seen, Refusals refusals, Optional<ClusterId> cluster, Arithmetic members) {
         var hosts = seen.hosts().stream()
                 .flatMap(view -> MemberHost.of(view, members, seen).stream())
-                .sorted(Comparator.comparing(MemberHost::at))
+                .sorted(Comparator.comparing((MemberHost host) -> !host.hasExpired())
+                        .thenComparing(MemberHost::at))
                 .toList();
         if (hosts.isEmpty()) {
             return withoutHosts(seen, refusals, members);

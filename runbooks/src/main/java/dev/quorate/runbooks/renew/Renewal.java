@@ -116,7 +116,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
     }
 
     boolean isBotShutOut() {
-        return seen.exam().certificates().isOwnOverBy(seen.at());
+        return seen.exam().certificates().own().endsBefore(seen.at());
     }
 
     /// Whether neither the bot nor any host can ask etcd.

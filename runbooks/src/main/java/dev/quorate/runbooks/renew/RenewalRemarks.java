@@ -253,7 +253,7 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     private List<String> ownCertificate() {
         var all = seen().exam().certificates();
         return all.own().identity().stream()
-                .filter(_ -> all.isOwnOverBy(seen().at().plus(ClusterCertificates.DUE)))
+                .filter(_ -> all.own().endsBefore(seen().at().plus(ClusterCertificates.DUE)))
                 .filter(own -> renewal.hosts().stream()
                         .filter(MemberHost::getsNewFiles)
                         .flatMap(host -> host.found().pairs().stream())

@@ -1,0 +1,42 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// What ends an etcd that answers nothing for too long, as during a defragmentation.
+public enum PauseLimit {
+    /// The probe allows 8 failures of 15 s.
+    KUBEADM(120, "kubeadm's liveness probe kills etcd"),
+    RKE2(120, "RKE2's liveness probe kills etcd"),
+    /// Its controllers run in one process with etcd, and end it when they cannot renew their lease.
+    K3S(10, "k3s may exit, and etcd with it,"),
+    /// Their authorities look the same.
+    K3S_OR_RKE2(10, "If this is k3s and not RKE2, it may exit, and etcd with it,");
+
+    private final int seconds;
+    private final String effect;
+
+    PauseLimit(int seconds, String effect) {
+        this.seconds = seconds;
+        this.effect = effect;
+    }
+
+    static Optional<PauseLimit> of(Distribution distribution) {
+        return switch (distribution) {
+            case K3S -> Optional.of(K3S);
+            case RKE2 -> Optional.of(RKE2);
+            case RANCHER -> Optional.of(K3S_OR_RKE2);
+            case K0S, TALOS, OPENSHIFT -> Optional.empty();
+        };
+    }
+
+    /// A foretold pause can be off by a factor of two.
+    boolean isReachedBy(Duration pause) {
+        return pause.multipliedBy(2).compareTo(Duration.ofSeconds(seconds)) > 0;
+    }
+
+    /// A sentence without its period.
+    public String words() {
+        return effect + " after " + seconds + " s";
+    }
+}
