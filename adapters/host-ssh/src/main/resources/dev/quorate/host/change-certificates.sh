@@ -18,7 +18,8 @@ real() { if [ -L "$1" ] && [ "$(stat -c %u -- "$1")" = 0 ]; then readlink -f -- 
 save() { rm -f -- "$2.part" && copy if="$(real "$1")" of="$2.part" conv=excl,fsync && mv -fT -- "$2.part" "$2"; } # FILE COPY
 # A file is written over, not replaced: it keeps its owner, mode and label, and a container that mounts it sees the change.
 overwrite() { [ -s "$1" ] && [ ! -L "$1" ] && copy if="$1" of="$(real "$2")" conv=fsync; } # SOURCE FILE
-differs() { [ -e "$1" ] && ! cmp -s -- "$1" "$2"; }
+sum() { [ ! -f "$1" ] || sha256sum <"$1"; }
+differs() { [ -e "$1" ] && [ "$(sum "$1")" != "$(sum "$2")" ]; }
 drop_needless_copies() { for file; do differs "$file.$suffix" "$file" || rm -f -- "$file.$suffix"; done; }
 keep() {
   for kept; do

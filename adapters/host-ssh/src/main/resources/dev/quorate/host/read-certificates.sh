@@ -10,7 +10,8 @@ read_file() { [ ! -f "$1" ] || say certificates "$(certificates "$2" <"$1")"; } 
 read_kubeconfig() {
   [ ! -f "$1" ] || say certificates "$(sed -n 's/^ *client-certificate-data: *//p; T; q' -- "$1" | base64 -d 2>/dev/null | certificates 16384)"
 }
-read_staged() { [ ! -e "$1.new" ] || cmp -s -- "$1.new" "$1" || say yes ''; }
+sum() { [ ! -f "$1" ] || sha256sum <"$1"; }
+read_staged() { [ ! -e "$1.new" ] || [ "$(sum "$1.new")" = "$(sum "$1")" ] || say yes ''; }
 read_exists() { [ ! -e "$1" ] || say yes ''; }
 read_program() { ! has "$1" || say yes ''; }
 read_busy() { [ ! -d "$1" ] || flock --shared --nonblock "$1" true || say yes ''; }

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.cure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Notice;
@@ -13,6 +14,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -368,5 +370,28 @@ class SpaceRunsTest {
         bot.cluster.databases().fill(12_000 * MIB, 0, 4000 * MIB, 20_000 * MIB);
         assertThat(bot.refusal("alice", "defragment cluster"))
                 .contains("kubeadm's liveness probe kills etcd after 120 s");
+    }
+
+    @Test
+    void k3s_bears_a_shorter_pause_than_a_pod() throws InterruptedException {
+        reopen(3, "3.5.16");
+        List.of(1, 2, 3).forEach(bot.cluster::unreachable);
+        bot.cluster.databases().serveKubernetes();
+        bot.cluster.databases().fill(1200 * MIB, 0, 4000 * MIB, 8000 * MIB);
+        assertThat(previewUnder(Distribution.RKE2)).contains("can restart the controller manager");
+        assertThat(previewUnder(Distribution.K3S))
+                .contains("k3s may exit, and etcd with it, after 10 s", "etcdutl defrag");
+        assertThat(previewUnder(Distribution.RANCHER)).contains("`managed-by: rke2`");
+
+        bot.cluster.databases().fill(100 * MIB, 0, 4000 * MIB, 8000 * MIB);
+        assertThat(previewUnder(Distribution.K3S)).contains("frees").doesNotContain("controller manager");
+        bot.cluster.databases().fill(12_000 * MIB, 0, 4000 * MIB, 20_000 * MIB);
+        assertThat(previewUnder(Distribution.RKE2)).contains("RKE2's liveness probe");
+    }
+
+    private String previewUnder(Distribution manager) throws InterruptedException {
+        bot.manager = Optional.of(manager);
+        bot.dieAndReturn();
+        return bot.reply("alice", "preview defragment cluster").text();
     }
 }

@@ -1,0 +1,69 @@
+package dev.quorate.runbooks.renew;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.Connections;
+import dev.quorate.core.cluster.HostCertificates.Content;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.TlsFiles.Use;
+import dev.quorate.core.cluster.Url;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The files of one host, on which one certificate serves both ports.
+final class CertificateFiles {
+    static final CertificateChain CA = TestCertificate.CA.selfSigned(3650);
+
+    String name = "/etc/etcd/tls/etcd";
+    CertificateChain current;
+    Optional<CertificateChain> staged = Optional.empty();
+    Optional<String> stagedKeyFault = Optional.empty();
+    CertificateChain authority = CA;
+    Optional<String> authorityKey = Optional.empty();
+    Map<String, CertificateChain> others = Map.of();
+
+    /// What the ports show in the place of the file.
+    Optional<CertificateChain> stale = Optional.empty();
+
+    List<Url> refusedBy = List.of();
+    Optional<Boolean> healthy = Optional.empty();
+
+    CertificateFiles(int number, int daysLeft) {
+        current = TestCertificate.ofMember(number, daysLeft).signed();
+    }
+
+    static Credentials ofBot(int daysLeft) {
+        var own = new TestCertificate("quorate", List.of(), daysLeft).signed();
+        return new Credentials(
+                Optional.of(new Credentials.Pem("/etc/quorate/ca.pem", Optional.of(CA))),
+                Optional.of(new Credentials.Identity(
+                        new Credentials.Pem("/etc/quorate/bot.pem", Optional.of(own)),
+                        "/etc/quorate/bot.key",
+                        Credentials.Key.FITS)),
+                Optional.empty());
+    }
+
+    HostCertificates read(Instant clock) {
+        var ca = new Credentials.Pem(name.replaceFirst("\\w+$", "ca.crt"), Optional.of(authority));
+        var shown = stale.orElse(current);
+        return new HostCertificates(
+                clock,
+                Stream.of(Use.SERVER, Use.PEER)
+                        .map(use -> new HostCertificates.KeyPair(
+                                new TlsFiles.Pair(use, name + ".crt", name + ".key"),
+                                new Content(name + ".crt", name + ".key", Optional.of(current), Optional.empty()),
+                                staged.map(next -> new Content(
+                                        name + ".crt.new", name + ".key", Optional.of(next), stagedKeyFault))))
+                        .toList(),
+                Map.of(Use.CLIENT, ca, Use.PEER, ca),
+                authorityKey,
+                true,
+                others,
+                false,
+                new Connections(Map.of(Use.SERVER, shown, Use.PEER, shown), Optional.empty(), refusedBy, healthy));
+    }
+}
