@@ -38,7 +38,6 @@ record CertificateVisit(
     /// The system's bundle of authorities fits.
     private static final String BUNDLE_BYTES = "300000";
 
-    private static final String VERSION = "/version";
     private static final String HEALTH = "/health?exclude=NOSPACE";
     private static final List<String> OF_KUBEADM =
             List.of("apiserver", "apiserver-kubelet-client", "front-proxy-client");
@@ -220,7 +219,7 @@ record CertificateVisit(
         client.flatMap(as -> tls.port(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
                 .ifPresent(call -> calls.put(Use.SERVER, call));
         towardsPeers(found)
-                .flatMap(as -> tls.port(Use.PEER).map(port -> Query.call(port, VERSION, as.current())))
+                .flatMap(as -> tls.port(Use.PEER).map(port -> Query.call(port, "", as.current())))
                 .ifPresent(call -> calls.put(Use.PEER, call));
         var health = Stream.of(
                         Optional.ofNullable(calls.get(Use.SERVER)),
@@ -243,9 +242,9 @@ record CertificateVisit(
     private Optional<List<Url>> refusals(HostCertificates found, List<Url> peers) {
         return towardsPeers(found)
                 .flatMap(KeyPair::staged)
-                .map(as -> ask(peers.stream().map(port -> Query.call(port, VERSION, as)))
+                .map(as -> ask(peers.stream().map(port -> Query.call(port, "", as)))
                         .map(report -> peers.stream()
-                                .filter(port -> isRefused(Query.call(port, VERSION, as), report))
+                                .filter(port -> isRefused(Query.call(port, "", as), report))
                                 .toList()))
                 .orElseGet(() -> Optional.of(List.of()));
     }

@@ -17,12 +17,16 @@ read_program() { ! has "$1" || say yes ''; }
 read_busy() { [ ! -d "$1" ] || flock --shared --nonblock "$1" true || say yes ''; }
 
 # Makes a new connection, and does not judge the server's certificate. The server's verdict on ours may come after the
-# handshake, so only an answer proves that it took it.
-read_call() { # HOST:PORT/PATH CERTIFICATE KEY
+# handshake, so only an answer proves that it took it. A peer port hangs up seconds after a proper request, so without
+# a path it gets one that lacks its Host.
+read_call() { # HOST:PORT[/PATH] CERTIFICATE KEY
   has openssl || return 0
-  said=$(printf 'GET /%s HTTP/1.0\r\n\r\n' "${1#*/}" |
+  case $1 in */*) request="/${1#*/} HTTP/1.0" ;; *) request='/ HTTP/1.1' ;; esac
+  said=$(printf 'GET %s\r\n\r\n' "$request" |
     timeout -k 1 2 openssl s_client -ign_eof -connect "${1%%/*}" -cert "$2" -cert_chain "$2" -key "$3" -pass pass: 2>&1)
-  say status $? certificates "$(printf '%s\n' "$said" | certificates 16384)" answer "$(printf '%s\n' "$said" | grep -aE '^HTTP/1|"health"' | head -c 500)"
+  say status $? certificates "$(printf '%s\n' "$said" | certificates 16384)"
+  # The answer may begin in the middle of a line of openssl's own.
+  say answer "$(printf '%s\n' "$said" | grep -aoE 'HTTP/1\.[01] [0-9]{3}|"health": ?"?[a-z]+' | head -c 500)"
 }
 # shellcheck disable=SC2016  # bash expands it
 read_plain() { # HOST:PORT/PATH

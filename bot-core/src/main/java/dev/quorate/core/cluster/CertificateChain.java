@@ -94,6 +94,9 @@ public record CertificateChain(List<X509Certificate> all) {
         if (keyUsage != null && !keyUsage[0]) {
             return Optional.of("lacks the key usage digitalSignature");
         }
+        if (all.stream().anyMatch(X509Certificate::hasUnsupportedCriticalExtension)) {
+            return Optional.of("has a critical extension that is not known");
+        }
         var signed = all.stream()
                 .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()))
                 .toList();

@@ -236,8 +236,9 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
                 .findFirst()
                 .map(peer -> new Fault(
                         Fault.Kind.PASSING,
-                        "etcd on " + peer.host() + " turns away a connection with the new peer certificate of " + host
-                                + ". Its log gives the reason after \"rejected connection\""));
+                        "etcd on " + peer.host()
+                                + " (see \"rejected connection\" in its log) turns away the new peer certificate of "
+                                + host));
     }
 
     private Optional<Fault> fault(Fault.Kind kind, String path, String predicate) {

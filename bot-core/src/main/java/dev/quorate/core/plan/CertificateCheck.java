@@ -165,9 +165,8 @@ public sealed interface CertificateCheck extends Check {
                             .findFirst()
                             .map(port -> Verdict.not(
                                     found.stalePorts().contains(port)
-                                            ? "the " + name(port) + " of " + host
-                                                    + " still shows another certificate than its file has. Restart"
-                                                    + " etcd there by hand while the other members are healthy"
+                                            ? "etcd on " + host + " needs a restart by hand: its " + name(port)
+                                                    + " still shows another certificate than its file has"
                                             : "the " + name(port) + " of " + host
                                                     + " shows no certificate to a new connection"))
                             .orElseGet(() -> Verdict.holds(words())));

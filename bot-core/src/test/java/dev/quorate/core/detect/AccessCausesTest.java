@@ -66,7 +66,7 @@ final class AccessCausesTest {
     }
 
     @Test
-    void kubeadms_expired_certificates_get_their_commands() {
+    void expired_certificates_get_the_plan() {
         var found = Ward.secured()
                 .silent(2, Silence.TIMEOUT)
                 .port(2, new Contact.Open())
@@ -76,11 +76,7 @@ final class AccessCausesTest {
                 .only("certificate-expired 10.0.1.2");
 
         assertThat(found.summary()).contains(Ward.KUBEADM + "peer.crt", "2026-11-20");
-        assertThat(Ward.lines(found))
-                .startsWith(
-                        "kubeadm certs renew etcd-server",
-                        "kubeadm certs renew etcd-peer",
-                        "kubeadm certs renew apiserver-etcd-client");
+        assertThat(Ward.lines(found)).containsExactly("renew certificates");
     }
 
     @Test

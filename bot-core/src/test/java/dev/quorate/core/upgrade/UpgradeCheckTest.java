@@ -59,6 +59,9 @@ final class UpgradeCheckTest {
             prod-eu is ready for etcd 3.6: 3 members run 3.5.36, all healthy, no alarm, no learner, and their \
             databases name the same members, observed 02:11:40 UTC
               Save a snapshot first: there is no plain way back once all members run 3.6.
+              If a member ever ran with `--enable-v2`, upgrade with `restart members`, which reads each log first. \
+            By hand, run `etcdutl check v2store` of 3.5.32 or a later 3.5 before: older ones miss the entries that \
+            3.6 panics at.
               Install the newest 3.6 (3.6.17 or later has none of the faults I know) on one member at a time, the leader last; go on to the next when `health` calls all healthy.\
             """);
     }
@@ -175,8 +178,8 @@ final class UpgradeCheckTest {
                         "with --watch-progress-notify-interval",
                         "replace ETCD_EXPERIMENTAL_PEER_SKIP_CLIENT_SAN_VERIFICATION with"
                                 + " ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION",
-                        "Take ETCD_EXPERIMENTAL_UNHEARD_OF out")
-                .doesNotContain("Take --experimental", "Take ETCD_EXPERIMENTAL_PEER");
+                        "ETCD_EXPERIMENTAL_UNHEARD_OF out")
+                .doesNotContain("Take --experimental", "VERIFICATION out");
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class RestartMember implements Runbook {
 
     @Override
     public String summary() {
-        return "start or restart etcd on one member, with the data that it has";
+        return "start or restart etcd on one member, with its data";
     }
 
     @Override

@@ -34,7 +34,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     /// A little more than the script gives the program that makes the files.
     private static final int RENEW_SECONDS = 150;
 
-    private static final int CHECK_SECONDS = 60;
+    private static final int CHECK_SECONDS = 30;
     private static final List<String> KUBEADM_FILES =
             List.of("/etcd/server", "/etcd/peer", "/etcd/healthcheck-client", "/apiserver-etcd-client");
 
@@ -178,13 +178,14 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// Leaves out a certificate that lasts longer than a new one would.
-    private List<String> filesForKubeadm() {
+    List<String> filesForKubeadm() {
         return found.pairs().stream()
                 .filter(pair -> pair.current()
                         .chain()
                         .filter(chain -> chain.until().isAfter(seen.at().plus(KUBEADM_VALIDITY)))
                         .isEmpty())
                 .flatMap(pair -> Stream.of(pair.files().key(), pair.files().certificate()))
+                .distinct()
                 .toList();
     }
 

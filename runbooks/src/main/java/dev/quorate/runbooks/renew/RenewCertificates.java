@@ -43,7 +43,7 @@ public final class RenewCertificates implements Runbook {
 
     @Override
     public String summary() {
-        return "also after they have expired";
+        return "renew them on one host after the other";
     }
 
     @Override

@@ -149,8 +149,9 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     }
 
     private static String names(MemberHost host) {
-        return host.found().pairs().stream()
-                .map(pair -> pair.files().certificate().replaceFirst(".*/", ""))
+        return host.filesForKubeadm().stream()
+                .filter(path -> path.endsWith(".crt"))
+                .map(path -> path.replaceFirst(".*/", ""))
                 .collect(Collectors.joining(", "));
     }
 

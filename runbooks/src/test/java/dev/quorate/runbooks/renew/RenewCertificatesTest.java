@@ -221,7 +221,7 @@ final class RenewCertificatesTest {
     void a_wrong_key_and_a_peer_that_hangs_up_are_refused() {
         on(2).staged = Optional.of(TestCertificate.ofMember(2, 365).signed());
         on(2).refusedBy = List.of(Scene.peer(3));
-        assertThat(refusal()).contains("10.0.1.3 turns away a connection with the new peer certificate of 10.0.1.2");
+        assertThat(refusal()).contains("etcd on 10.0.1.3", "turns away the new peer certificate of 10.0.1.2");
         on(2).stagedKeyFault = Optional.of("the key does not belong to it");
         assertThat(refusal()).contains("On 10.0.1.2, the key does not belong to it.");
     }

@@ -109,7 +109,7 @@ final class RenewalRunTest {
         var second = on(Scene.address(2));
         second.stale = Optional.of(second.current);
         bot.runs("renew certificates");
-        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("10.0.1.2 still shows another certificate");
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("10.0.1.2 needs a restart by hand");
         assertThat(daysLeft()).containsExactly(365L, 365L, 9L);
 
         second.stale = Optional.empty();
