@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Layer;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,29 @@ final class AccessCausesTest {
 
         assertThat(found.summary()).contains(Ward.KUBEADM + "peer.crt", "2026-11-20");
         assertThat(Ward.lines(found)).containsExactly("renew certificates");
+    }
+
+    @Test
+    void the_plan_comes_before_the_bots_own_certificate_only_if_the_members_have_expired_too() {
+        var ward = Ward.secured().allSilent(Silence.TLS).allShow("good", true).bot("expired", "ca");
+        assertThat(Ward.lines(Findings.in(ward.seen()).getFirst()))
+                .singleElement()
+                .asString()
+                .contains("-x509toreq");
+
+        List.of(1, 2, 3).forEach(number -> ward.file(number, Role.PEER, "expired"));
+        assertThat(Ward.lines(Findings.in(ward.seen()).getFirst())).containsExactly("renew certificates");
+    }
+
+    @Test
+    void no_renewal_cures_an_authority_that_has_expired() {
+        assertThat(Obstacles.toRenew(
+                        Ward.secured().file(2, Role.PEER, "expired").seen()))
+                .isEmpty();
+        assertThat(Obstacles.toRenew(
+                        Ward.secured().file(2, Role.PEER_CA, "expired").seen()))
+                .hasValueSatisfying(
+                        found -> assertThat(found.cures().getFirst().words()).contains("with its own key"));
     }
 
     @Test

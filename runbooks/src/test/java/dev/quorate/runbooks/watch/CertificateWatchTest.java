@@ -3,12 +3,14 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.notice.Notice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,20 @@ final class CertificateWatchTest {
     private static void comes(WatchingBot bot, String day) throws InterruptedException {
         bot.clock.advance(Duration.between(bot.clock.now(), Instant.parse(day + "T00:00:00Z")));
         bot.seconds(300);
+    }
+
+    @Test
+    void the_reminder_for_a_members_certificate_has_the_plan_as_its_button() throws Exception {
+        try (var bot = new WatchingBot(true, "prod")) {
+            var shown =
+                    own("good").identity().orElseThrow().certificate().content().orElseThrow();
+            bot.site().etcd().clientPort = Optional.of(new Contact.Tls("10.0.1.1", shown, List.of(), false));
+            comes(bot, "2027-05-01");
+            assertThat(bot.told()).isEmpty();
+
+            comes(bot, "2027-05-03");
+            assertThat(bot.message().report().buttons()).startsWith("renew certificates");
+        }
     }
 
     @Test

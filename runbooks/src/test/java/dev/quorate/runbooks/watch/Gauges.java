@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.watch;
 
+import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +29,7 @@ final class Gauges implements ForwardingEtcd {
 
     volatile boolean cutOff;
     volatile Credentials credentials = Credentials.NONE;
+    volatile Optional<Contact> clientPort = Optional.empty();
     final AtomicLong dbBytes = new AtomicLong(1 << 20);
     final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
     /// Members whose defragmentation has waited for another one. The end of that has cleared etcd's flag.
@@ -116,7 +119,11 @@ final class Gauges implements ForwardingEtcd {
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
         values.put(series(Metric.DEFRAGS, Double.POSITIVE_INFINITY), defragmentations.doubleValue());
-        return new Vitals(credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)))
+        return new Vitals(
+                        credentials,
+                        clientPort.orElse(real.clientPort()),
+                        real.denial(),
+                        List.of(new Metrics(clock.now(), values)))
                 .holding(real.contents());
     }
 
