@@ -44,7 +44,8 @@ final class CertificateVisitTest {
 
     private Optional<String> run(Command command) {
         try {
-            printed.add(ScriptResult.of(command, Await.DEADLINE).out());
+            // ScriptResult takes the first NUL for the readiness of an action.
+            printed.add("\0" + ScriptResult.of(command, Await.DEADLINE).out());
             return Optional.of(printed.getLast());
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// `certificates`: the days left for each certificate that the cluster depends on, and what to do about the first.
 record CertificateList() implements Question {
@@ -63,7 +64,12 @@ record CertificateList() implements Question {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));
         });
-        return Report.of(rows).about(due).offering(unread.isEmpty() ? List.of() : List.of("diagnose"));
+        return Report.of(rows)
+                .about(due)
+                .offering(Stream.concat(
+                                due.stream().limit(1).flatMap(first -> first.commands().stream()),
+                                Stream.of("diagnose").filter(_ -> !unread.isEmpty()))
+                        .toList());
     }
 
     private static String headline(ClusterState seen, List<CertificateEnd> all, List<String> unread) {

@@ -158,6 +158,14 @@ public record Diagnose() implements Question {
         return rows;
     }
 
+    /// Of the notes, only the end of a certificate turns into an outage by waiting. Its cure is shown beside no fault.
+    private static Stream<String> renewal(List<Finding> shown) {
+        return shown.stream()
+                .filter(finding ->
+                        CertificateEnd.isAbout(finding) && shown.stream().noneMatch(Findings::affectsHealth))
+                .flatMap(finding -> finding.commands().stream());
+    }
+
     private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();
         var slowness = shown.stream()
@@ -166,7 +174,9 @@ public record Diagnose() implements Question {
         var report = Report.of(Stream.concat(rows.stream(), slowness).toList())
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)
-                .offering(advice.commands());
+                .offering(Stream.concat(advice.commands().stream(), renewal(shown))
+                        .distinct()
+                        .toList());
         var leavesOut = shown.stream()
                         .filter(Finding::matters)
                         .map(Finding::code)

@@ -46,7 +46,7 @@ public final class FixPeerUrl implements Runbook {
 
     @Override
     public String summary() {
-        return "put the peer URL of a member's settings into the member list";
+        return "put a member's own peer URL into the member list";
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class MoveMember implements Runbook {
 
     @Override
     public String summary() {
-        return "move a healthy voter to another host; the new one joins first";
+        return "move a healthy voter; the new host joins first";
     }
 
     /// The old member is healthy, but its data may still differ from that of the others.

@@ -43,7 +43,7 @@ public final class RenewCertificates implements Runbook {
 
     @Override
     public String summary() {
-        return "renew them on one host after the other";
+        return "renew them, host by host";
     }
 
     @Override
