@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members`, `near` and `scheme`
 # A kube-apiserver that keeps its objects in the lab's etcd. It is never restarted, and compacts every ten seconds.
 
+# shellcheck disable=SC2120  # another part passes them
 start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
   local folder=$work/apiserver servers trust=()
   install -d -m 700 "$folder"

@@ -17,6 +17,7 @@ import dev.quorate.runbooks.cure.FixPeerUrl;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.recover.RestoreCluster;
+import dev.quorate.runbooks.renew.CertificateFiles;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.PlanText;
@@ -48,6 +49,8 @@ class CardsTest {
         ofDisasters();
         ofCures();
         ofSpace();
+        var renewal = CertificateFiles.renewalWith(9);
+        add("certificates that end soon", renewal, PlanText.card(renewal));
         Golden.matches("cards", String.join("\n\n", cards));
 
         assertThat(Runbooks.all()).extracting(Runbook::name).isSubsetOf(runbooks);

@@ -86,10 +86,11 @@ renew() {
 }
 activate() {
   keep "$@"
-  for file; do
-    ! differs "$file.new" "$file" || overwrite "$file.new" "$file" || {
-      put_back "$@" || half "$file cannot be written; the old files are there as FILE.$suffix"
-      no "$file cannot be written"
+  for target; do
+    ! differs "$target.new" "$target" || overwrite "$target.new" "$target" || {
+      put_back "$@" || half "$target cannot be written; the old files are there as FILE.$suffix"
+      drop_needless_copies "$@"
+      no "$target.new cannot be put in place"
     }
   done
   discard "$@"

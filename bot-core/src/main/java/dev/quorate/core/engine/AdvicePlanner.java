@@ -65,7 +65,7 @@ final class AdvicePlanner implements Planner {
         var printsCommands = runbook.touchesMembers() && seen.hosts().stream().allMatch(Planning::hasNoLogin);
         var lacksFacts = reader.isEmpty()
                 && (runbook.details().contains(Detail.USAGE)
-                        || runbook.details().contains(Detail.RENEWAL_PORTS));
+                        || runbook.details().contains(Detail.RENEWAL));
         return !printsCommands && !lacksFacts;
     }
 

@@ -12,9 +12,15 @@ import java.util.stream.Collectors;
 
 /// Reads the facts that a runbook asks for, for a command that somebody has typed and for one that the bot advises.
 public record PlanningFacts(ClusterReader cluster, Clock clock) {
+    private static final Set<Detail> COSTLY = Set.of(Detail.RESTART, Detail.ELECTION);
+
+    /// Without a quorum, each port takes seconds. They decide which steps a renewal has, and hardly whether it runs.
+    private static final Set<Detail> OF_PORTS = Set.of(Detail.CERTIFICATES, Detail.RENEWAL_PORTS);
+
     /// How much load advice may put on the cluster.
     public enum Effort {
-        /// For `diagnose`: all that the typed command would read, except the hashes of a large database.
+        /// For `diagnose`: all that the typed command would read, except the hashes of a large database,
+        /// and the certificates at the ports.
         FULL,
         /// For what scripts repeat, such as `health`. It also leaves out the contents of a large database, and the
         /// members' next start.
@@ -36,7 +42,8 @@ public record PlanningFacts(ClusterReader cluster, Clock clock) {
     /// Adds the same facts to a look that was taken for something else, and has the stored data and the causes.
     public ClusterState forAdvice(Runbook runbook, ClusterState seen, Effort effort) throws InterruptedException {
         var details = ofFirstLook(runbook).stream()
-                .filter(detail -> effort == Effort.FULL || detail != Detail.RESTART)
+                .filter(detail -> !OF_PORTS.contains(detail))
+                .filter(detail -> effort == Effort.FULL || !COSTLY.contains(detail))
                 .collect(Collectors.toSet());
         var isSmall = seen.health() instanceof ClusterHealth.Clear health
                 && MemberData.of(seen, health).stream().allMatch(one -> one.bytes() <= Checkups.MOST_BYTES);

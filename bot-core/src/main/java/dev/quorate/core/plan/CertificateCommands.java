@@ -37,11 +37,11 @@ final class CertificateCommands {
                 "mkdir -m 0700 " + work + " " + work + "/etcd",
                 "ln -s " + folder + "/etcd/ca.crt " + folder + "/etcd/ca.key " + work + "/etcd/"));
         files.stream().filter(file -> file.endsWith(".crt")).forEach(file -> {
-            var name = file.substring(folder.length() + 1);
+            var name = file.replace(folder + "/", "");
             lines.add("cp " + file + " " + work + "/" + name);
             lines.add("kubeadm certs renew " + name.replace(".crt", "").replace('/', '-') + " --cert-dir " + work);
         });
-        files.forEach(file -> lines.add("mv " + work + file.substring(folder.length()) + " " + file + TlsFiles.STAGED));
+        files.forEach(file -> lines.add("mv " + work + file.replace(folder, "") + " " + file + TlsFiles.STAGED));
         lines.add("rm -r " + work);
         return lines.stream();
     }

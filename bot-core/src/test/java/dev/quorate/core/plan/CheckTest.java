@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.Url;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,10 @@ class CheckTest {
     private static final String UNIT = "etcd2.service";
     private static final String DATA = "/var/lib/etcd2";
     private static final String FILE = "/run/systemd/system/etcd2.service.d/zz-quorate-1.conf";
+
+    private static Arguments unread(CertificateCheck check) {
+        return row("certificates unread", check, Scene.of(3), "not", "cannot read the certificates");
+    }
 
     private static Arguments row(String name, Check check, Scene scene, String verdict, String words) {
         return Arguments.of(name, check, scene, verdict, words);
@@ -622,6 +627,24 @@ class CheckTest {
                         host(host -> host.holds(90, 99, Shared.NO)),
                         "never",
                         "revision 90"),
+                unread(new CertificateCheck.OldInPlace(HOST, "")),
+                unread(new CertificateCheck.NewFiles(HOST, false)),
+                unread(new CertificateCheck.NewFilesFit(HOST, "")),
+                unread(new CertificateCheck.NewInPlace(HOST, "")),
+                unread(new CertificateCheck.ReplacedFit(HOST)),
+                unread(new CertificateCheck.Served(HOST, List.of(TlsFiles.Use.PEER))),
+                row(
+                        "not asked on its host",
+                        new CertificateCheck.HealthyOnHosts(List.of(HOST)),
+                        Scene.of(3),
+                        "not",
+                        "not healthy"),
+                row(
+                        "logs unread",
+                        new CertificateCheck.SafeToReconnect(List.of(HOST), Scene.CLUSTER, 3),
+                        Scene.of(3).silent(1).silent(2).silent(3),
+                        "not",
+                        "cannot read how far"),
                 row("no rival", new HostCheck.RivalManifest(HOST, "/a", false), host(host -> {}), "holds", "not there"),
                 row(
                         "dependent unit gone",

@@ -48,7 +48,7 @@ public final class RenewCertificates implements Runbook {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL_PORTS);
+        return Set.of(Detail.CERTIFICATES, Detail.ELECTION, Detail.RENEWAL, Detail.RENEWAL_PORTS);
     }
 
     @Override

@@ -1,22 +1,30 @@
 package dev.quorate.runbooks.renew;
 
 import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostCertificates.Connections;
 import dev.quorate.core.cluster.HostCertificates.Content;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The files of one host, on which one certificate serves both ports.
-final class CertificateFiles {
+public final class CertificateFiles {
     static final CertificateChain CA = TestCertificate.CA.selfSigned(3650);
+
+    static final Ask ASK = new Ask("renew-certificates", Scene.NAME, Map.of(), Optional.empty(), "alice");
 
     String name = "/etc/etcd/tls/etcd";
     CertificateChain current;
@@ -34,6 +42,18 @@ final class CertificateFiles {
 
     CertificateFiles(int number, int daysLeft) {
         current = TestCertificate.ofMember(number, daysLeft).signed();
+    }
+
+    /// Plans a renewal by a command, for three healthy members.
+    public static Plan renewalWith(int daysLeft) {
+        var hosts = Stream.of(1, 2, 3)
+                .collect(Collectors.toMap(
+                        Scene::address, number -> new CertificateFiles(number, daysLeft).read(Scene.AT)));
+        var seen = Scene.of(3)
+                .secure()
+                .state()
+                .with(Examination.NONE.with(new ClusterCertificates(Optional.of("renew-etcd"), ofBot(200), hosts)));
+        return (Plan) new RenewCertificates().plan(ASK, seen);
     }
 
     static Credentials ofBot(int daysLeft) {

@@ -16,7 +16,6 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
@@ -122,8 +121,7 @@ final class RenewCertificatesTest {
     }
 
     private Planned planned() {
-        return new RenewCertificates()
-                .plan(new Ask("renew-certificates", Scene.NAME, Map.of(), Optional.empty(), "alice"), seen());
+        return new RenewCertificates().plan(CertificateFiles.ASK, seen());
     }
 
     private Plan plan() {
