@@ -28,7 +28,8 @@ public final class OwnCertificateRenewal {
                                 + " key and use SSH:",
                         "new=$(" + request + " | " + signing + ") && echo \"$new\" >" + path))
                 .orElseGet(() -> new Cure.ByHand(
-                        "Have etcd's CA sign a new one with the usage clientAuth, and put it into "
+                        "Have etcd's CA sign a new one with the usage clientAuth, and let it replace the certificate"
+                                + " in "
                                 + own.certificate().path()
                                 + ". I need no restart. On my machine, this prints the request:",
                         request));

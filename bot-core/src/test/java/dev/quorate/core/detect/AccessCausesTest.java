@@ -104,6 +104,16 @@ final class AccessCausesTest {
     }
 
     @Test
+    void a_ca_file_that_was_replaced_stops_a_renewal_and_one_that_has_gained_a_second_ca_does_not() {
+        assertThat(Obstacles.toRenew(
+                        Ward.secured().file(2, Role.CLIENT_CA, "new-ca").seen()))
+                .hasValueSatisfying(found -> assertThat(found.meaning()).contains("could split the members"));
+        assertThat(Obstacles.toRenew(
+                        Ward.secured().file(2, Role.CLIENT_CA, "both-cas").seen()))
+                .isEmpty();
+    }
+
+    @Test
     void a_file_that_serves_both_ports_is_named_once() {
         Ward.secured().silent(2, Silence.TLS).oneFile(2, "elsewhere").only("certificate-wrong-names 10.0.1.2");
         assertThat(Ward.secured()

@@ -183,6 +183,7 @@ final class RenewCertificatesTest {
                 new Flaw("no later than the old", draft -> draft.until = 9),
                 new Flaw("expired on", draft -> draft.until = -1),
                 new Flaw("is not valid before", draft -> draft.from = 1),
+                new Flaw("a critical extension", draft -> draft.hasUnknownExtension = true),
                 new Flaw("signed with SHA-1", draft -> draft.algorithm = "SHA1withECDSA"),
                 new Flaw("could split the members", draft -> draft.signer = TestCertificate.OTHER_CA),
                 new Flaw("does not trust", draft -> draft.signer = intermediate),

@@ -12,6 +12,8 @@ import java.util.Date;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -39,6 +41,7 @@ final class TestCertificate {
     int from = -400;
     int until;
     Authority signer = CA;
+    boolean hasUnknownExtension;
     String algorithm = "SHA256withECDSA";
 
     /// What follows it in its file.
@@ -97,6 +100,9 @@ final class TestCertificate {
                 builder.addExtension(Extension.keyUsage, true, new KeyUsage(keyUsage));
                 builder.addExtension(
                         Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usages.toArray(KeyPurposeId[]::new)));
+            }
+            if (hasUnknownExtension) {
+                builder.addExtension(new ASN1ObjectIdentifier("1.2.3.4"), true, DERNull.INSTANCE);
             }
             if (!names.isEmpty()) {
                 builder.addExtension(
