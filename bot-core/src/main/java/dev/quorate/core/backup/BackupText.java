@@ -1,11 +1,11 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.layout.Times;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
@@ -67,7 +67,7 @@ final class BackupText {
         return lines(
                 "A scheduled snapshot of " + backups.cluster() + " was missed: " + why + ".",
                 newest(),
-                "I try again every " + Times.words(schedule.retry()) + ", and say when it works.",
+                "I try again every " + Amounts.roughly(schedule.retry()) + ", and say when it works.",
                 ask("diagnose"));
     }
 

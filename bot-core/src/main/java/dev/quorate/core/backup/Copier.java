@@ -1,11 +1,11 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
-import dev.quorate.core.layout.Times;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
@@ -88,7 +88,7 @@ final class Copier {
             var allowed =
                     Collections.max(List.of(schedule.every(), PlaceCalls.SHORT)).plus(schedule.grace());
             if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
-                fault("no copy has got there for more than " + Times.words(allowed));
+                fault("no copy has got there for more than " + Amounts.roughly(allowed));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.layout.Times;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -104,10 +104,10 @@ final class PlaceCalls {
             var now = clock.elapsed();
             if (now.minus(checked).compareTo(SILENCE) > 0) {
                 throw new IOException(
-                        "it has not answered for " + Times.words(SILENCE) + ". Check its server and its mount");
+                        "it has not answered for " + Amounts.roughly(SILENCE) + ". Check its server and its mount");
             }
             if (now.minus(began).compareTo(within) > 0) {
-                throw new IOException("it took more than " + Times.words(within));
+                throw new IOException("it took more than " + Amounts.roughly(within));
             }
         }
     }

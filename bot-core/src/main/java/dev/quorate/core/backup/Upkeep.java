@@ -1,10 +1,10 @@
 package dev.quorate.core.backup;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.layout.Times;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class Upkeep {
     void tellIfOverdue(Duration busySince) {
         var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
         if (late.compareTo(BUSY) > 0) {
-            told.fault(ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Times.words(BUSY));
+            told.fault(ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
         }
     }
 

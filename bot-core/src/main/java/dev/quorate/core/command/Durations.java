@@ -2,7 +2,6 @@ package dev.quorate.core.command;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,20 +34,6 @@ public final class Durations {
                 ? Optional.of(match.group() + " is ambiguous: M could mean minutes or months; write " + match.group(1)
                         + "m for minutes, or use h or d")
                 : Optional.empty();
-    }
-
-    /// Returns `1 hour 30 minutes`, which `parse` reads back.
-    public static String words(Duration time) {
-        var parts = new ArrayList<String>();
-        var left = time.toSeconds();
-        for (var unit : List.of("day", "hour", "minute", "second")) {
-            var count = left / seconds(unit);
-            left %= seconds(unit);
-            if (count > 0) {
-                parts.add(count + " " + unit + (count == 1 ? "" : "s"));
-            }
-        }
-        return parts.isEmpty() ? "0 seconds" : String.join(" ", parts);
     }
 
     /// Returns the first duration in a sentence in lower case, in its short form.

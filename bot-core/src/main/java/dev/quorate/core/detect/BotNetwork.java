@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -93,7 +94,7 @@ final class BotNetwork implements Detector {
         var urls = wrong.stream().map(member -> member.view().endpoint()).toList();
         return Optional.of(SCHEME.at(
                         subject(wrong),
-                        "My configuration has " + Figures.list(urls) + ", but etcd speaks " + right + " there.")
+                        "My configuration has " + Amounts.list(urls) + ", but etcd speaks " + right + " there.")
                 .meaning(OWN_TROUBLE)
                 .curedBy(new Cure.ByHand("Write " + right + ":// in my endpoints, "
                         + (right.equals("https") ? "add tls with etcd's CA" : "take tls out") + ", and restart me."
@@ -115,7 +116,7 @@ final class BotNetwork implements Detector {
             return Optional.empty();
         }
         var others = lost.getFirst().others().stream().anyMatch(Patient::answers);
-        return Optional.of(NAME.at(subject(lost), "I cannot resolve " + Figures.list(names) + ".")
+        return Optional.of(NAME.at(subject(lost), "I cannot resolve " + Amounts.list(names) + ".")
                 .meaning(others ? "Either the name is wrong, or it was deleted with its host." : OWN_TROUBLE)
                 .curedBy(new Cure.ByHand(
                         "Try it on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the address into"
@@ -158,7 +159,7 @@ final class BotNetwork implements Detector {
                 .at(
                         subject(blocked),
                         "etcd runs on "
-                                + Figures.list(
+                                + Amounts.list(
                                         blocked.stream().map(Patient::host).toList())
                                 + ", but I cannot connect to its client port " + port + ".")
                 .shownBy(silence(first), lifeBehindClosedPort(first).orElseThrow())

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -90,7 +91,7 @@ final class BotWay implements Detector {
 
     private static Finding finding(Subject subject, List<Hidden> hidden, ClusterState seen) {
         var first = hidden.getFirst();
-        var hosts = Figures.list(hidden.stream().map(Hidden::host).toList());
+        var hosts = Amounts.list(hidden.stream().map(Hidden::host).toList());
         var isJump = first.code().equals(JUMP_HOST);
         var summary = isJump
                 ? "My way to " + hosts + " ends at a jump host."

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterCertificates;
@@ -252,7 +253,7 @@ final class CertificateDates implements Detector {
     }
 
     private static String names(List<UsedCertificate> some) {
-        return Figures.list(some.stream().map(UsedCertificate::name).distinct().toList());
+        return Amounts.list(some.stream().map(UsedCertificate::name).distinct().toList());
     }
 
     private static Instant first(List<UsedCertificate> some) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
@@ -34,7 +35,7 @@ record Differences(Patient member, List<Patient> models) {
     }
 
     String modelNames() {
-        return Figures.list(models.stream().map(Patient::host).toList());
+        return Amounts.list(models.stream().map(Patient::host).toList());
     }
 
     /// Returns a clause for each difference in the program, its user, the certificates and the address.

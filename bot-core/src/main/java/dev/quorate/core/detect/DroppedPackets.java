@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metric;
@@ -99,7 +100,7 @@ final class DroppedPackets implements Detector {
                         "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
                 .shownBy(Clue.read(
                         stuck.from().seen().at(),
-                        from + " has waited " + Figures.time(connection.silence()) + " for "
+                        from + " has waited " + Amounts.duration(connection.silence()) + " for "
                                 + Figures.count(connection.bytesInFlight())
                                 + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
                                 + connection.mtu() + "."))

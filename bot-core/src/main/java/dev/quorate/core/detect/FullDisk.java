@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -78,12 +79,12 @@ final class FullDisk implements HostCause {
             return List.of(host.read(
                     disk.mountPoint() + " has " + disk.freeInodes() + " of " + disk.inodes() + " inodes free."));
         }
-        var free = host.read(disk.mountPoint() + " has " + Figures.bytes(disk.freeBytes()) + " of "
-                + Figures.bytes(disk.bytes()) + " free.");
+        var free = host.read(disk.mountPoint() + " has " + Amounts.bytes(disk.freeBytes()) + " of "
+                + Amounts.bytes(disk.bytes()) + " free.");
         var files = disk.largest().stream()
                 .filter(file -> file.bytes() >= disk.bytes() / WORTH_NAMING && !isEtcds(file, host))
                 .limit(FILES_SHOWN)
-                .map(file -> new Clue(host.seen().at(), file.path() + " has " + Figures.bytes(file.bytes()), true));
+                .map(file -> new Clue(host.seen().at(), file.path() + " has " + Amounts.bytes(file.bytes()), true));
         return Stream.concat(Stream.of(free), files).toList();
     }
 

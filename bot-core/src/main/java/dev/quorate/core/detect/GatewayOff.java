@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -77,6 +78,6 @@ final class GatewayOff implements Detector {
     }
 
     private static String hosts(List<Patient> members) {
-        return Figures.list(members.stream().map(Patient::host).distinct().toList());
+        return Amounts.list(members.stream().map(Patient::host).distinct().toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -13,6 +14,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -99,23 +101,17 @@ final class Growth implements Detector {
         var history = Duration.between(trend.first().at(), trend.last().at());
         var presses = trend.left().compareTo(WORTH_A_WARNING) <= 0
                 && trend.left().compareTo(history.multipliedBy(TIMES_THE_HISTORY)) <= 0;
-        return SOON.inCluster("At this rate the quota is reached in " + roughly(trend.left()) + ".")
+        return SOON.inCluster("At this rate the quota is reached in "
+                        + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
                 .as(presses ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(
                         trend.last().at(),
                         "The database of " + trend.member().host() + " grew from "
-                                + Figures.bytes(trend.first().dbBytes()) + " to "
-                                + Figures.bytes(trend.last().dbBytes()) + " in " + roughly(history) + ". Its quota is "
-                                + Figures.bytes(trend.quota()) + "."))
+                                + Amounts.bytes(trend.first().dbBytes()) + " to "
+                                + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
+                                + ". Its quota is "
+                                + Amounts.bytes(trend.quota()) + "."))
                 .meaning("At the quota etcd refuses all writes.")
                 .curedBy(new Cure.Command("See what fills it.", BotCommand.SPACE));
-    }
-
-    private static String roughly(Duration time) {
-        var minutes = time.toMinutes();
-        if (minutes >= 48 * 60) {
-            return Math.round(minutes / (24 * 60.0)) + " days";
-        }
-        return minutes >= 120 ? Math.round(minutes / 60.0) + " hours" : Math.max(2, minutes) + " minutes";
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Metric;
@@ -120,7 +121,7 @@ final class HeavyClients implements Detector {
                 .distinct()
                 .limit(REPEATED)
                 .toList();
-        var who = clients.isEmpty() ? "a client" : Figures.list(clients);
+        var who = clients.isEmpty() ? "a client" : Amounts.list(clients);
         var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Figures.foreign(last.prefix());
         return HUGE_READS
                 .on(member.host(), member.host() + " serves huge reads of " + what + " to " + who + ".")
@@ -129,7 +130,7 @@ final class HeavyClients implements Detector {
                         last.line().at(),
                         alike.size() + " such reads in the last " + Patient.LATELY.toMinutes()
                                 + " minutes. The last had " + Figures.count(last.keys()) + " keys and "
-                                + Figures.bytes(last.bytes()) + "."))
+                                + Amounts.bytes(last.bytes()) + "."))
                 .shownBy(Clue.logged(last.line()))
                 .meaning("etcd builds each answer in memory. Other requests wait, and it may be OOM-killed.")
                 .curedBy(

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -89,7 +90,7 @@ final class KnownBugs implements Detector {
     private static Finding mixed(SortedMap<Version, List<Address>> running) {
         var oldest = running.firstKey();
         var where = running.entrySet().stream()
-                .map(entry -> entry.getKey() + " on " + Figures.list(entry.getValue()))
+                .map(entry -> entry.getKey() + " on " + Amounts.list(entry.getValue()))
                 .collect(Collectors.joining("; "));
         return MIXED.inCluster("The members run different versions: " + where + ".")
                 .meaning(

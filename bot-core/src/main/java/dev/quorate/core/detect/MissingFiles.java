@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.finding.Code;
@@ -162,7 +163,7 @@ final class MissingFiles implements HostCause {
         var now = host.lookups();
         var clauses = new ArrayList<String>();
         if (!now.denied().isEmpty()) {
-            clauses.add(host.user() + " may not open " + Figures.list(now.denied()));
+            clauses.add(host.user() + " may not open " + Amounts.list(now.denied()));
         }
         if (!now.missing().isEmpty()) {
             clauses.add("there is no " + String.join(" and no ", now.missing()));

@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -64,7 +65,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
             case OTHER_MEMBERS -> unread + "Another member has only ";
             case DEFAULT -> unread + "etcd's default is only ";
         };
-        return "the database has " + Figures.bytes(bytes) + ", and " + source + Figures.bytes(quota.bytes());
+        return "the database has " + Amounts.bytes(bytes) + ", and " + source + Amounts.bytes(quota.bytes());
     }
 
     private String instead(long bytes, MemberQuota quota) {

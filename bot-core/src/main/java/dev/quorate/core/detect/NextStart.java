@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -209,7 +210,7 @@ final class NextStart implements Detector {
                 : Optional.of(failing(
                                 DATA,
                                 host,
-                                "files in " + data.path() + " belong to " + Figures.list(List.copyOf(strangers)))
+                                "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers)))
                         .curedBy(new Cure.ByHand(
                                 "On " + host.address() + ", give them back to " + host.user() + ".",
                                 "chown -hR " + Figures.shell(host.user()) + ": " + Figures.shell(data.path()))));

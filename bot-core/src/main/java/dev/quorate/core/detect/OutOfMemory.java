@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.finding.Code;
@@ -69,12 +70,12 @@ final class OutOfMemory implements HostCause {
     }
 
     private static String figures(ExaminedHost host, HostExam.Memory memory, Optional<Map.Entry<String, Long>> limit) {
-        return limit.map(found -> found.getKey() + " allows etcd " + Figures.bytes(found.getValue()) + ". ")
+        return limit.map(found -> found.getKey() + " allows etcd " + Amounts.bytes(found.getValue()) + ". ")
                         .orElse("")
-                + "The host has " + Figures.bytes(memory.availableBytes()) + " of " + Figures.bytes(memory.bytes())
+                + "The host has " + Amounts.bytes(memory.availableBytes()) + " of " + Amounts.bytes(memory.bytes())
                 + " available."
                 + host.databaseBytes()
-                        .map(bytes -> " The database has " + Figures.bytes(bytes) + ".")
+                        .map(bytes -> " The database has " + Amounts.bytes(bytes) + ".")
                         .orElse("");
     }
 

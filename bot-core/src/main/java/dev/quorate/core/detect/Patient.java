@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
@@ -119,7 +120,7 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
     /// The time between the two samples, as people read it.
     String window() {
         var samples = vitals().samples();
-        return Figures.time(
+        return Amounts.duration(
                 Duration.between(samples.getFirst().at(), samples.getLast().at()));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -69,7 +70,7 @@ final class PeerScheme implements Detector {
                 : Optional.of(listed)
                         .filter(urls ->
                                 urls.stream().noneMatch(url -> url.scheme().equals(scheme)))
-                        .map(urls -> Clue.read(member.seen().at(), "The member list has " + Figures.list(urls) + "."));
+                        .map(urls -> Clue.read(member.seen().at(), "The member list has " + Amounts.list(urls) + "."));
         return clue.map(found -> new Mismatch(member, own, found));
     }
 
@@ -147,7 +148,7 @@ final class PeerScheme implements Detector {
                                 + (one.called().equals("http")
                                         ? " That traffic is not encrypted."
                                         : " That needs its peer certificate and key in the settings.")
-                                + (alike.isEmpty() ? "" : " Change the scheme on " + Figures.list(alike) + " too.")
+                                + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
                                 + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
                         unit.isPod()
                                 ? List.of()

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -128,12 +129,12 @@ final class Quota implements Detector {
         }
 
         Clue clue() {
-            return member.measured("The database of " + member.host() + " has " + Figures.bytes(bytes())
+            return member.measured("The database of " + member.host() + " has " + Amounts.bytes(bytes())
                     + member.vitals()
                             .quota()
-                            .map(quota -> ", and its quota is " + Figures.bytes(quota))
+                            .map(quota -> ", and its quota is " + Amounts.bytes(quota))
                             .orElse("")
-                    + ". " + Figures.bytes(bytes() - free()) + " are in use.");
+                    + ". " + Amounts.bytes(bytes() - free()) + " are in use.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -50,7 +51,7 @@ public final class SlowBot implements Detector {
                 ? Optional.empty()
                 : Optional.of(SLOW.at(
                                 new Subject.Bot(),
-                                "My own machine is short of CPU and held me up for " + Figures.time(lost)
+                                "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
                                         + " of the last minute, so I wait longer for answers.")
                         .curedBy(new Cure.ByHand(CURE)));
     }
@@ -94,7 +95,7 @@ public final class SlowBot implements Detector {
     }
 
     private static Finding finding(Subject subject, List<Patient> unknown) {
-        var hosts = Figures.list(unknown.stream().map(Patient::host).toList());
+        var hosts = Amounts.list(unknown.stream().map(Patient::host).toList());
         return TOO_SLOW.at(subject, "My own machine is too slow for me to tell whether etcd is up on " + hosts + ".")
                 .shownBy(unknown.stream()
                         .limit(1)

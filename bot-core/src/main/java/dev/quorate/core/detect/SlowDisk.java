@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
@@ -136,7 +137,7 @@ final class SlowDisk implements Detector {
             return Optional.empty();
         }
         var usual = times.get().mostExceed();
-        var text = "Most " + what + " took over " + Figures.time(usual)
+        var text = "Most " + what + " took over " + Amounts.duration(usual)
                 + (recent.isPresent() ? " in the last " + member.window() : " since its start") + ".";
         // A commit writes much more than a sync of the log does.
         if (usual.compareTo(metric == Metric.WAL_FSYNC ? TOO_SLOW : TOO_SLOW.multipliedBy(4)) >= 0) {

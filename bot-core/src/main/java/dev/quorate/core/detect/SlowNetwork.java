@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
@@ -85,7 +86,7 @@ final class SlowNetwork implements Detector {
                         && links.stream().allMatch(link -> link.ends().contains(member)))
                 .findFirst();
         var summary = "The network is slow or loses packets "
-                + Figures.list(links.stream()
+                + Amounts.list(links.stream()
                         .map(link -> "between " + link.one().host() + " and "
                                 + link.other().host())
                         .toList())
@@ -135,7 +136,7 @@ final class SlowNetwork implements Detector {
         return slow >= 3 && counts
                 ? Optional.of(from.measured(Figures.count(slow) + " of "
                         + Figures.count(all.orElseThrow().count()) + " round trips from " + from.host() + " to "
-                        + to.host() + " took over " + Figures.time(limit) + "."))
+                        + to.host() + " took over " + Amounts.duration(limit) + "."))
                 : Optional.empty();
     }
 

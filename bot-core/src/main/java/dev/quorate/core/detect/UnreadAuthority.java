@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -55,7 +56,7 @@ final class UnreadAuthority implements Detector {
         if (judges.isEmpty()) {
             return Optional.empty();
         }
-        var names = Figures.list(judges.stream().map(Patient::host).sorted().toList());
+        var names = Amounts.list(judges.stream().map(Patient::host).sorted().toList());
         return Optional.of(REJECTED.on(
                         member.host(),
                         member.host() + " is rejected, because etcd on " + names

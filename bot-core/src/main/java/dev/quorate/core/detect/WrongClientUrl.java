@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClientUrls;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -110,7 +111,7 @@ final class WrongClientUrl implements Detector {
     }
 
     private static String hosts(List<Advertiser> members) {
-        return Figures.list(
+        return Amounts.list(
                 members.stream().map(one -> one.member().where()).distinct().toList());
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Remark;
@@ -226,11 +227,11 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
         var notes = hidden.stream().filter(detail -> detail.steps().isEmpty()).count();
         var what = new ArrayList<String>();
         if (!steps.isEmpty()) {
-            what.add(Times.several(steps.size(), "step") + " ("
+            what.add(Amounts.count(steps.size(), "step") + " ("
                     + steps.stream().filter(Stakes::isFinal).count() + " without a way back)");
         }
         if (notes > 0) {
-            what.add(Times.several(notes, "note"));
+            what.add(Amounts.count(notes, "note"));
         }
         return Line.bold(
                         String.join(" and ", what) + (steps.size() + notes == 1 ? " is" : " are") + " not shown here. ")

@@ -145,7 +145,7 @@ record Stakes(Plan plan) {
                 .findFirst()
                 .flatMap(send -> stamp(send.fileName()))
                 .filter(plan.observedAt()::isAfter)
-                .map(at -> " (about " + Times.words(Duration.between(at, plan.observedAt())) + " old)")
+                .map(at -> " (about " + Amounts.roughly(Duration.between(at, plan.observedAt())) + " old)")
                 .orElse("");
     }
 

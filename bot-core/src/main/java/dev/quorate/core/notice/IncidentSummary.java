@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEntry;
@@ -79,7 +80,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     }
 
     private String length(IncidentEvent.Closed end) {
-        return PostMortem.length(Duration.between(incident.opened().since(), end.since()));
+        return Amounts.duration(Duration.between(incident.opened().since(), end.since()));
     }
 
     private String called() {

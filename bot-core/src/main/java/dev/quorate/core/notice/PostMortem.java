@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
@@ -79,15 +80,7 @@ public record PostMortem(Progress run) {
     public String took() {
         return run.permitted().equals(Instant.EPOCH)
                 ? "it never ran"
-                : length(Duration.between(run.permitted(), run.updated()));
-    }
-
-    static String length(Duration time) {
-        var seconds = Math.max(0, time.toSeconds());
-        if (time.toHours() > 1) {
-            return time.toHours() + " h " + time.toMinutesPart() + " min";
-        }
-        return (seconds < 60 ? "" : seconds / 60 + " min ") + seconds % 60 + " s";
+                : Amounts.duration(Duration.between(run.permitted(), run.updated()));
     }
 
     public String left() {

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.Drift;
@@ -16,10 +17,11 @@ public final class RecheckText {
         var plan = run.request().plan();
         var strange = Drift.of(run, seen.fingerprint());
         var age = Duration.between(plan.observedAt(), now);
-        var evidence = "I checked at " + Utc.clock(seen.at()) + ". The plan is " + words(age) + " old"
-                + (run.state() == RunState.WAITING
-                        ? " and expires at " + Utc.clock(run.request().expires()) + "."
-                        : ".");
+        var evidence =
+                "I checked at " + Utc.clock(seen.at()) + ". The plan is " + Amounts.duration(age.withNanos(0)) + " old"
+                        + (run.state() == RunState.WAITING
+                                ? " and expires at " + Utc.clock(run.request().expires()) + "."
+                                : ".");
         return strange.isEmpty()
                 ? "Plan " + plan.digest() + " still matches the cluster. " + evidence
                 : "Plan " + plan.digest() + " no longer matches the cluster: "
@@ -31,9 +33,5 @@ public final class RecheckText {
         return run.touched()
                 ? "Unless that changes, the run stops before its next step."
                 : "It will not run, so ask again for a new plan.";
-    }
-
-    private static String words(Duration age) {
-        return age.toMinutes() == 0 ? age.toSeconds() + " s" : age.toMinutes() + " min " + age.toSecondsPart() + " s";
     }
 }

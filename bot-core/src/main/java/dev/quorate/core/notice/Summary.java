@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
@@ -15,7 +16,6 @@ import dev.quorate.core.run.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -34,7 +34,8 @@ public final class Summary {
                 ? ""
                 : " Now " + verified.getLast().quorum().words() + ".";
         return Sentences.lines(
-                progress.request().plan().title() + ", in " + seconds(Duration.between(progress.permitted(), now)) + "."
+                progress.request().plan().title() + ", in "
+                        + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
                         + PausesText.of(progress.request().plan(), entries) + quorum,
                 SetAsideText.of(progress.request().plan(), entries)
                         + SetAsideText.stranded(progress.request().plan())
@@ -95,9 +96,5 @@ public final class Summary {
         return members.seats().stream()
                 .map(seat -> seat.peerUrl().host())
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Amounts;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -10,17 +11,15 @@ import java.util.Locale;
 /// - `still`: how long no data has arrived
 public record TransferText(long bytes, long total, long bytesASecond, Duration still) {
     private static final long MIB = 1L << 20;
-    private static final double MIB_A_GIB = 1024;
-    private static final int MINUTE = 60;
     /// A stall shorter than this many seconds is not reported.
     private static final int PAUSE = 5;
 
-    /// `412 MiB of 1.3 GiB have arrived, 7.1 MiB/s, 2 min left`.
+    /// `412 MiB of 1.3 GiB have arrived, 7.1 MiB/s, 2 minutes left`.
     public String words() {
         if (total > 0 && bytes >= total) {
-            return "all " + size(bytes) + " have arrived and are being read";
+            return "all " + Amounts.bytes(bytes) + " have arrived and are being read";
         }
-        var arrived = size(bytes) + (total > 0 ? " of " + size(total) : "") + " have arrived";
+        var arrived = Amounts.bytes(bytes) + (total > 0 ? " of " + Amounts.bytes(total) : "") + " have arrived";
         if (still.toSeconds() >= PAUSE || bytesASecond <= 0) {
             return arrived + ", nothing for " + still.toSeconds() + " s";
         }
@@ -32,13 +31,6 @@ public record TransferText(long bytes, long total, long bytesASecond, Duration s
             return "";
         }
         var seconds = (total - bytes) / bytesASecond + 1;
-        return ", " + (seconds < 2 * MINUTE ? seconds + " s" : (seconds + MINUTE / 2) / MINUTE + " min") + " left";
-    }
-
-    static String size(long bytes) {
-        var mib = bytes / (double) MIB;
-        return mib < MIB_A_GIB
-                ? String.format(Locale.ROOT, "%.0f MiB", mib)
-                : String.format(Locale.ROOT, "%.1f GiB", mib / MIB_A_GIB);
+        return ", " + Amounts.roughly(Duration.ofSeconds(seconds)) + " left";
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.detect.Figures;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,8 +47,8 @@ public record OwnTime(Clock clock) {
             if (left.compareTo(deadline) <= 0) {
                 return excused.apply(
                         timed.result(),
-                        "I was too slow to tell, as I waited for a CPU during " + Figures.time(lost) + " of "
-                                + Figures.time(waited));
+                        "I was too slow to tell, as I waited for a CPU during " + Amounts.duration(lost) + " of "
+                                + Amounts.duration(waited));
             }
             allowed = Collections.min(List.of(stretched(within, took, own), left));
         }

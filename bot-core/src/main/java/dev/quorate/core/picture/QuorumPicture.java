@@ -1,10 +1,10 @@
 package dev.quorate.core.picture;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Phase;
-import dev.quorate.core.layout.Times;
 import dev.quorate.core.picture.Lane.Stretch;
 import dev.quorate.core.run.Entry;
 import java.time.Duration;
@@ -106,7 +106,8 @@ public final class QuorumPicture {
         var room = WIDTH - 2 * MARGIN;
         canvas.text(MARGIN, MARGIN, title.within(Headline.capital(story.plan().title()), room), title, INK);
         var about = Headline.capital(progress.word()) + " after "
-                + Times.words(Duration.between(axis.from(), progress.updated())) + ", begun " + Utc.clock(axis.from());
+                + Amounts.roughly(Duration.between(axis.from(), progress.updated())) + ", begun "
+                + Utc.clock(axis.from());
         canvas.text(MARGIN, MARGIN + title.height() + 6, text.within(about, room), text, FAINT);
     }
 

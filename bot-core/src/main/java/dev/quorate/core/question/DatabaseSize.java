@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Question;
@@ -45,21 +46,19 @@ record DatabaseSize() implements Question {
         }
         var largest =
                 sized.stream().mapToLong(view -> view.status().dbBytes()).max().orElseThrow();
-        var rows = new ArrayList<>(List.of(
-                Row.headline("The database of " + seen.name() + " has " + of(largest) + " on its largest member.")));
+        var rows = new ArrayList<>(List.of(Row.headline(
+                "The database of " + seen.name() + " has " + Amounts.bytes(largest) + " on its largest member.")));
         sized.forEach(view -> rows.add(Row.columns(view.endpoint().address() + "  "
-                + of(view.status().dbBytes())
-                + (view.status().dbInUseBytes() > 0 ? ", " + of(view.status().dbInUseBytes()) + " in use" : "")
+                + Amounts.bytes(view.status().dbBytes())
+                + (view.status().dbInUseBytes() > 0
+                        ? ", " + Amounts.bytes(view.status().dbInUseBytes()) + " in use"
+                        : "")
                 + seen.exam()
                         .of(view.endpoint())
                         .flatMap(Vitals::quota)
-                        .map(quota -> ", quota " + of(quota))
+                        .map(quota -> ", quota " + Amounts.bytes(quota))
                         .orElse(""))));
         rows.addAll(VersionList.silent(seen));
         return Report.of(rows);
-    }
-
-    static String of(long bytes) {
-        return bytes < 1 << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : (bytes >> 20) + " MiB";
     }
 }

@@ -1,13 +1,13 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Figures;
 import dev.quorate.core.finding.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,8 +98,8 @@ record MemberTable(ClusterState seen) {
         var figures = new ArrayList<>(List.of("etcd " + view.status().version()));
         if (view.status().dbBytes() > 0) {
             var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota);
-            figures.add("db " + Figures.bytes(view.status().dbBytes())
-                    + quota.map(bytes -> " of " + Figures.bytes(bytes)).orElse(""));
+            figures.add("db " + Amounts.bytes(view.status().dbBytes())
+                    + quota.map(bytes -> " of " + Amounts.bytes(bytes)).orElse(""));
         }
         return figures;
     }

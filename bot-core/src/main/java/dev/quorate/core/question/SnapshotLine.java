@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
@@ -14,7 +15,7 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
     String text() {
         var sentences = new StringJoiner(" ");
         sentences.add("`" + snapshot.fileName() + "`: " + snapshot.ageInWords(seen.at()) + ", "
-                + DatabaseSize.of(snapshot.bytes()) + ", revision " + snapshot.revision()
+                + Amounts.bytes(snapshot.bytes()) + ", revision " + snapshot.revision()
                 + snapshot.keyCount().map(count -> ", " + count.words()).orElse("") + otherId() + ".");
         snapshot.provenance()
                 .agreement()

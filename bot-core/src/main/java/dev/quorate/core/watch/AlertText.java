@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Vitals;
@@ -159,7 +160,7 @@ final class AlertText {
         }
         if (topic.equals(Topic.LOAD)) {
             return "All members answer me, the slowest in "
-                    + Figures.time(seen.answered().stream()
+                    + Amounts.duration(seen.answered().stream()
                             .map(view -> view.evidence().took())
                             .max(Duration::compareTo)
                             .orElse(Duration.ZERO))
@@ -174,13 +175,13 @@ final class AlertText {
         return seen.answered().stream()
                 .max(Comparator.comparingLong(view -> view.status().dbBytes()))
                 .map(view -> "The largest database has "
-                        + Figures.bytes(view.status().dbBytes())
+                        + Amounts.bytes(view.status().dbBytes())
                         + seen.exam()
                                 .of(view.endpoint())
                                 .flatMap(Vitals::quota)
-                                .map(quota -> " of its quota of " + Figures.bytes(quota))
+                                .map(quota -> " of its quota of " + Amounts.bytes(quota))
                                 .orElse("")
-                        + ", and " + Figures.bytes(view.status().dbInUseBytes()) + " are in use. No alarm is raised.")
+                        + ", and " + Amounts.bytes(view.status().dbInUseBytes()) + " are in use. No alarm is raised.")
                 .orElse("");
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -16,7 +17,6 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Figures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -226,7 +226,7 @@ final class History {
             add(
                     at,
                     "fsync on " + track.host + (slow ? " rose to " : " fell to ")
-                            + Figures.time(Duration.ofMillis(track.fsyncMillis)) + ".");
+                            + Amounts.duration(Duration.ofMillis(track.fsyncMillis)) + ".");
         }
     }
 

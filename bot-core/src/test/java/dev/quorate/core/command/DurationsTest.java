@@ -2,6 +2,7 @@ package dev.quorate.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Amounts;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ final class DurationsTest {
     })
     void a_duration_is_read_and_said_back(String text, Duration meant) {
         assertThat(Durations.parse(text)).contains(meant);
-        assertThat(Durations.parse(Durations.words(meant))).contains(meant);
+        assertThat(Durations.parse(Amounts.inWords(meant))).contains(meant);
         assertThat(QuietWords.parse(Words.of("prod for " + text))).isInstanceOf(ParsedCommand.Quiet.class);
     }
 

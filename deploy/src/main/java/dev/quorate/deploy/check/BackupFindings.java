@@ -5,9 +5,9 @@ import dev.quorate.backup.EncryptedPlace;
 import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.core.backup.Causes;
 import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.command.Durations;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.port.Brake;
 import dev.quorate.deploy.backup.BackupWiring;
@@ -41,9 +41,9 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
 
     private static String words(Schedule schedule) {
         var reach = schedule.keep().reach(schedule.every());
-        return "one every " + Durations.words(schedule.every()) + "; I keep "
+        return "one every " + Amounts.inWords(schedule.every()) + "; I keep "
                 + schedule.keep().words() + ", reaching back up to "
-                + Durations.words(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
+                + Amounts.inWords(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
     }
 
     /// Says nothing if no member answers, which has a line of its own.

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DropIn;
@@ -15,7 +16,6 @@ import dev.quorate.core.plan.Mask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /// Evaluates the look at one host. Pure.
 record HostFindings(ClusterName cluster) {
@@ -40,7 +40,7 @@ record HostFindings(ClusterName cluster) {
         findings.add(owner(name, facts, millis));
         if (facts.skew().abs().compareTo(MOST_SKEW) > 0) {
             findings.add(CheckLine.warn(
-                    name + ": its clock is " + seconds(facts.skew()) + " off this machine's",
+                    name + ": its clock is " + Amounts.duration(facts.skew().abs()) + " off this machine's",
                     "turn on time synchronization on both machines"));
         }
         if (facts.data().isPresent() && facts.freeBytes() < LITTLE_SPACE) {
@@ -80,12 +80,8 @@ record HostFindings(ClusterName cluster) {
 
     private static String data(Facts facts) {
         return facts.data()
-                .map(data -> ", data in " + data.path() + ", " + free(facts.freeBytes()))
+                .map(data -> ", data in " + data.path() + ", " + Amounts.bytes(facts.freeBytes()) + " free")
                 .orElse("");
-    }
-
-    private static String free(long bytes) {
-        return bytes < LITTLE_SPACE ? (bytes >> 20) + " MiB free" : (bytes >> 30) + " GiB free";
     }
 
     private static List<CheckLine> unit(String name, UnitFacts unit) {
@@ -115,9 +111,5 @@ record HostFindings(ClusterName cluster) {
 
     private static boolean isLeftOver(DropIn dropIn) {
         return Repairs.isOne(dropIn.fileName());
-    }
-
-    private static String seconds(Duration skew) {
-        return String.format(Locale.ROOT, "%.1f s", skew.toMillis() / 1000.0);
     }
 }

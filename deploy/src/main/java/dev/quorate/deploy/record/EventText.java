@@ -2,6 +2,7 @@ package dev.quorate.deploy.record;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
@@ -51,7 +52,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Acted(var mark, var notes) ->
                 mark + ": answered with success" + after() + said(String.join("; ", notes));
             case RunEvent.Deferred(var mark, var why, var pause) ->
-                mark + ": not now, nothing was changed: " + why + "; again in " + Times.words(pause);
+                mark + ": not now, nothing was changed: " + why + "; again in " + Amounts.duration(pause);
             case RunEvent.Unknown(var mark, var why) ->
                 mark + ": nobody knows whether it happened" + after() + said(why);
             case RunEvent.NotDone(var mark, var proof) -> mark + ": it did not happen" + said(proof);
@@ -81,7 +82,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
             case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
             case RunEvent.Closed(var state, var summary) ->
-                (state == RunState.DENIED ? "ended" : state.word()) + " after " + Times.words(total) + said(summary);
+                (state == RunState.DENIED ? "ended" : state.word()) + " after " + Amounts.duration(total)
+                        + said(summary);
         };
     }
 
@@ -127,7 +129,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     static String evidence(RunEvent.Verified event) {
         return " [" + event.evidence().source() + " at "
                 + Times.milli(event.evidence().at()) + " in "
-                + Times.words(event.evidence().took()) + "; " + event.quorum().words() + "]";
+                + Amounts.duration(event.evidence().took()) + "; "
+                + event.quorum().words() + "]";
     }
 
     private String title(Mark mark) {
@@ -135,7 +138,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
     }
 
     private String after() {
-        return took.map(time -> " after " + Times.words(time)).orElse("");
+        return took.map(time -> " after " + Amounts.duration(time)).orElse("");
     }
 
     private static String said(String text) {

@@ -1,7 +1,8 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Past;
-import dev.quorate.core.detect.Figures;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,8 +37,8 @@ record Chart(String title, String top, String middle, List<Series> series, List<
 
         String words(long value) {
             return switch (this) {
-                case MILLIS -> value < 1000 ? value + " ms" : String.format(Locale.ROOT, "%.1f s", value / 1000.0);
-                case BYTES -> Figures.bytes(value);
+                case MILLIS -> Amounts.duration(Duration.ofMillis(value));
+                case BYTES -> Amounts.bytes(value);
             };
         }
 

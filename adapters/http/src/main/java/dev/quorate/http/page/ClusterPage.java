@@ -1,5 +1,6 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
@@ -7,7 +8,6 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.CertificateEnd;
-import dev.quorate.core.detect.Figures;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.watch.ClusterView;
@@ -190,7 +190,7 @@ record ClusterPage(
         return new Saved(
                 snapshot.fileName(),
                 snapshot.isDatedAfter(now) ? "Dated in the future" : Words.span(snapshot.at(), now) + " old",
-                Figures.bytes(snapshot.bytes()),
+                Amounts.bytes(snapshot.bytes()),
                 String.format(Locale.ROOT, "%,d", snapshot.revision()),
                 proof.orElse(new Badge(Badge.IDLE, "not tested")),
                 keys + place,

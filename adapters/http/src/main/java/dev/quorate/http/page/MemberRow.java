@@ -1,11 +1,11 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Figures;
 import java.util.Comparator;
 import java.util.List;
 
@@ -65,7 +65,7 @@ record MemberRow(Badge badge, String where, String name, String role, String ver
     }
 
     private static String database(ClusterState seen, EndpointView.Answered view) {
-        var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota).map(bytes -> " of " + Figures.bytes(bytes));
-        return view.status().dbBytes() > 0 ? Figures.bytes(view.status().dbBytes()) + quota.orElse("") : "";
+        var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota).map(bytes -> " of " + Amounts.bytes(bytes));
+        return view.status().dbBytes() > 0 ? Amounts.bytes(view.status().dbBytes()) + quota.orElse("") : "";
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Symbols;
 import java.time.Duration;
@@ -30,18 +31,10 @@ record Words(List<Part> parts) {
     }
 
     static String count(long count, String thing) {
-        return String.format(Locale.ROOT, "%,d %s%s", count, thing, count == 1 ? "" : "s");
+        return String.format(Locale.ROOT, "%,d %s", count, Amounts.plural(count, thing, thing + "s"));
     }
 
-    /// `40 s`, `12 min`, `5 h`, `3 days`.
     static String span(Instant from, Instant to) {
-        var time = Duration.between(from, to);
-        if (time.toMinutes() < 2) {
-            return Math.max(0, time.toSeconds()) + " s";
-        }
-        if (time.toHours() < 2) {
-            return time.toMinutes() + " min";
-        }
-        return time.toDays() < 2 ? time.toHours() + " h" : count(time.toDays(), "day");
+        return Amounts.roughly(Duration.between(from, to));
     }
 }
