@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.StaleMembers;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.port.Clock;
@@ -204,14 +205,14 @@ record NextStarts(ClusterReader cluster, Clock clock) {
                         List.of(),
                         List.of("I did not read the members in the database of " + host + " (" + why
                                 + "). Ask `check upgrade 3.6` before you approve."));
-            case StoredMembers.Listed(var records) ->
-                new StartTrial(
-                        records.stream()
-                                .flatMap(one -> health.member(one.id())
-                                        .map(real -> Stream.of(real.where() + " as a learner")
-                                                .filter(_ -> one.learner() && real.voter()))
-                                        .orElseGet(() -> Stream.of(
-                                                "the removed member " + one.id().hex())))
+            case StoredMembers.Listed(var records) -> {
+                var stale = StaleMembers.of(records, health);
+                yield new StartTrial(
+                        Stream.concat(
+                                        stale.learners().stream().map(voter -> voter.where() + " as a learner"),
+                                        stale.removed().stream()
+                                                .map(one -> "the removed member "
+                                                        + one.id().hex()))
                                 .map(what -> new StartTrial.Lack(
                                         StartTrial.Kind.VERSION,
                                         "its database still lists " + what + ", and etcd 3.6 trusts the database",
@@ -219,6 +220,7 @@ record NextStarts(ClusterReader cluster, Clock clock) {
                                                 + BotCommand.RESTART_MEMBERS + "." + " Then ask `check upgrade 3.6`."))
                                 .toList(),
                         List.of());
+            }
         };
     }
 }

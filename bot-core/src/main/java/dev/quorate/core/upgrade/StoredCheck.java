@@ -1,10 +1,12 @@
 package dev.quorate.core.upgrade;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.StaleMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +29,15 @@ record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMemb
                 case StoredMembers.Unread(var why) ->
                     steps.add("Let me read the database of " + member.where() + " (" + why
                             + "): it may have members that " + to.line() + " cannot start with.");
-                case StoredMembers.Listed(var records) ->
-                    records.forEach(one -> now.member(one.id())
-                            .ifPresentOrElse(
-                                    real -> {
-                                        if (one.learner() && real.voter()) {
-                                            marked.add(real);
-                                        }
-                                    },
-                                    () -> staleMembers
-                                            .computeIfAbsent(member, _ -> new TreeSet<>())
-                                            .add(
-                                                    one.peerUrl().isEmpty()
-                                                            ? one.id().hex()
-                                                            : one.peerUrl())));
+                case StoredMembers.Listed(var records) -> {
+                    var stale = StaleMembers.of(records, now);
+                    marked.addAll(stale.learners());
+                    for (var one : stale.removed()) {
+                        staleMembers
+                                .computeIfAbsent(member, _ -> new TreeSet<>())
+                                .add(one.peerUrl().isEmpty() ? one.id().hex() : one.peerUrl());
+                    }
+                }
             }
         }
         if (now.versions().stream().noneMatch(VersionEffect.PROMOTION_NOT_SAVED::in)) {
@@ -50,7 +47,7 @@ record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMemb
             steps.add((restarting.isEmpty() ? "Restart" : "Then restart") + " etcd on "
                     + marked.stream().map(Member::where).collect(Collectors.joining(", "))
                     + (marked.size() > 1 ? ", one after the other" : "") + ": databases still have "
-                    + (marked.size() > 1 ? "them as learners" : "it as a learner") + ", and " + to.line()
+                    + Amounts.plural(marked.size(), "it as a learner", "them as learners") + ", and " + to.line()
                     + " trusts the database.");
         }
         staleMembers.forEach((member, who) -> {
