@@ -60,6 +60,8 @@
                 <include>dev/quorate/core/delivery/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
+                <include>dev/quorate/core/rehearsal/ScriptedChat*.class</include>
+                <include>dev/quorate/core/rehearsal/SettableClock*.class</include>
                 <include>dev/quorate/core/rehearsal/SimulatedMachines.class</include>
                 <include>dev/quorate/core/rehearsal/SimulatedUnits.class</include>
               </includes>

@@ -61,7 +61,7 @@ final class Serving {
     }
 
     private LeadershipLoop loop(Configuration read, Clock time) {
-        return new LeadershipLoop(read, Wiring.of(read, time), time, web, reloads, () -> LOG.info("{}", ready()));
+        return new LeadershipLoop(read, Wiring.of(read, time), time, web, reloads, this::announceReady);
     }
 
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
@@ -170,6 +170,12 @@ final class Serving {
         reloaded = Optional.empty();
         leadership = loop(configuration, clock);
         return true;
+    }
+
+    private void announceReady() {
+        LOG.info("{}", ready());
+        // An idle bot collects too rarely to give back the memory that its start needed.
+        System.gc();
     }
 
     private String ready() {

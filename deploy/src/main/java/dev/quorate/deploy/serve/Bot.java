@@ -183,7 +183,6 @@ final class Bot {
         }
         engine.watch().start();
         open(web.pulse().leading(leader(heartbeat)));
-        open(new WarmUp(store.folder(), engine)).start();
         open(snapshots).start();
     }
 

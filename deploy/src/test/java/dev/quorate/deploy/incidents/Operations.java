@@ -88,7 +88,7 @@ final class Operations {
         return proposed;
     }
 
-    /// Warms up Java, which takes a second on first use. The product warms up before it accepts users.
+    /// Warms up Java, which takes a second on first use.
     private void drill(Map<Incident, Progress> some) throws InterruptedException, ExecutionException {
         votes.all(some, BETWEEN_VOTES, votes::press);
         for (var time = 0; time < TIMES; time++) {

@@ -111,7 +111,7 @@ final class BastionLabTest {
             eval "$(grep '^  for host' said)"
             """;
         try (var person = Program.start(
-                Map.of("HOME", folder.toString(), "QUORATE_JAVA_OPTIONS", "-Dquorate.cold=true"),
+                Map.of("HOME", folder.toString()),
                 List.of("bash", "-c", script, "bash", Lab.checkout().toString(), Lab.STATE.toString()))) {
             var ended = person.end();
             assertThat(ended.code()).as("%s", ended).isZero();

@@ -65,11 +65,7 @@ final class LabBot implements AutoCloseable {
                 new ArrayList<>(List.of(Lab.checkout().resolve("deploy/quorate").toString()));
         call.addAll(Arrays.asList(words));
         return Program.start(
-                Map.of(
-                        "XDG_CACHE_HOME",
-                        classes().toString(),
-                        "QUORATE_JAVA_OPTIONS",
-                        "-Dquorate.cold=true -XX:TieredStopAtLevel=1"),
+                Map.of("XDG_CACHE_HOME", classes().toString(), "QUORATE_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"),
                 call);
     }
 
