@@ -61,7 +61,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The random nights, which deploy plays on the lab's hosts. Contains no tests. -->
+          <!-- The test bot, and the random nights that deploy plays on the lab's hosts. Contains no tests. -->
           <execution>
             <id>nights</id>
             <goals>
@@ -70,6 +70,7 @@
             <configuration>
               <includes>
                 <include>dev/quorate/runbooks/night/*.class</include>
+                <include>dev/quorate/runbooks/stage/*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

@@ -2,18 +2,12 @@ package dev.quorate.deploy.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.engine.Continuity;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Entry;
@@ -23,13 +17,11 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 final class OlderRecordTest {
     private static final Place ROOM = new Place("console:ops", "t1");
-    private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
 
     @TempDir
     Path folder;
@@ -90,15 +81,11 @@ final class OlderRecordTest {
 
         Restarted(List<Entry> record, KeptCluster cluster, Continuity continuity) throws InterruptedException {
             record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
-            engine = new Engine(new Parts(
-                    List.of(cluster.watched(List.of(ROOM.room()))),
-                    Runbooks.all(),
-                    new Policy(Map.of(Risk.CHANGING, RULE, Risk.DESTRUCTIVE, RULE, Risk.DISASTER, RULE)),
-                    new Roster(Map.of(
-                            new Account("unix", "alice"), new Person("alice", RULE.from()),
-                            new Account("unix", "bob"), new Person("bob", RULE.from()))),
-                    journal.store(),
-                    clock));
+            engine = RehearsalBot.builder(clock, journal.store())
+                    .clusters(List.of(cluster.watched(List.of(ROOM.room()))))
+                    .rule(RehearsalBot.approvals(1))
+                    .onCall("alice", "bob")
+                    .build();
             engine.connect(List.of(chat));
             engine.recover(continuity);
             if (!record.isEmpty()) {

@@ -1,16 +1,12 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -20,7 +16,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,18 +48,13 @@ final class RehearsedBot {
         this.incident = incident;
         this.halts = halts;
         this.journal = journal;
-        var one = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+        var one = RehearsalBot.approvals(1);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        engine = new Engine(new Parts(
-                List.of(new Watched(kept.simulated().inventory(List.of("console:ops")), cluster, cluster)),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)),
-                new Roster(Map.of(
-                        new Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
-                        new Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
-                        new Account("unix", "carol"), new Person("carol", Set.of("etcd-oncall")))),
-                new Store(journal, store.outbox(), store.inbox(), store.disk()),
-                clock));
+        engine = RehearsalBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
+                .cluster(kept.simulated().inventory(List.of("console:ops")), cluster)
+                .policy(new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)))
+                .onCall("alice", "bob", "carol")
+                .build();
         engine.connect(List.of(chat));
         halts.onPark(this::park);
         halts.onLate(() -> kept.inject(SimulatedCluster.Failure.LATE));

@@ -8,13 +8,10 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.chat.discord.fake.WallClock;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -29,7 +26,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.forgery.ThreadPicture;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +55,10 @@ final class DiscordStage implements AutoCloseable {
         discord.channel(OPS);
         List.of(ALICE, BOB, NOBODY).forEach(discord::person);
         cluster.wipe(2);
-        engine = new Engine(new Parts(
-                List.of(new Watched(cluster.inventory(List.of("discord:" + OPS)), held, held)),
-                Runbooks.all(),
-                Policy.standard(),
-                roster(),
-                store,
-                clock));
+        engine = RehearsalBot.builder(clock, store)
+                .cluster(cluster.inventory(List.of("discord:" + OPS)), held)
+                .people(roster())
+                .build();
         chat = new DiscordChat(
                 new Settings(
                         discord.apiUrl(),

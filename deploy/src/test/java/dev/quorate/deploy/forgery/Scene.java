@@ -1,10 +1,7 @@
 package dev.quorate.deploy.forgery;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.engine.RateLimit;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
@@ -12,7 +9,6 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.port.Witness;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -24,7 +20,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -40,9 +36,6 @@ public final class Scene implements AutoCloseable {
 
     /// The nine-member cluster that has lost its quorum. Its recovery plan fits on no card.
     public static final String LOST = "lost";
-
-    /// A forger makes a thousand attempts, and each must be refused for its own reason, not by the rate limit.
-    private static final RateLimit UNTIRING = new RateLimit(1_000_000, Duration.ofSeconds(1));
 
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
 
@@ -63,8 +56,12 @@ public final class Scene implements AutoCloseable {
         var watched = clusters.entrySet().stream()
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
                 .toList();
-        engine = new Engine(
-                new Parts(watched, Runbooks.all(), Policy.standard(), roster, store, Witness.NOBODY, clock, UNTIRING));
+        // A forger makes a thousand attempts, and each must be refused for its own reason, not by the rate limit.
+        engine = RehearsalBot.builder(clock, store)
+                .clusters(watched)
+                .people(roster)
+                .withoutRateLimit()
+                .build();
     }
 
     private static SimulatedCluster cluster(String name, SettableClock clock) {

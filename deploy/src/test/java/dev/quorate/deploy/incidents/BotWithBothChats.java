@@ -6,12 +6,10 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
@@ -19,7 +17,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.testing.Await;
 import dev.quorate.journal.SqliteJournal;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,13 +57,10 @@ final class BotWithBothChats implements AutoCloseable {
                         act,
                         new AtomicInteger()))
                 .toList();
-        engine = new Engine(new Parts(
-                clusters.stream().map(BotWithBothChats::watched).toList(),
-                Runbooks.all(),
-                Policy.standard(),
-                Engineer.roster(),
-                store,
-                clock));
+        engine = RehearsalBot.builder(clock, store)
+                .clusters(clusters.stream().map(BotWithBothChats::watched).toList())
+                .people(Engineer.roster())
+                .build();
         slackChat = new SlackChat(
                 new dev.quorate.chat.slack.Settings(
                         slack.apiUrl(),

@@ -2,13 +2,10 @@ package dev.quorate.deploy.page;
 
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.engine.RateLimit;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
@@ -19,7 +16,6 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.port.Witness;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -44,7 +40,7 @@ import dev.quorate.http.Routes;
 import dev.quorate.http.page.ProxyLogin;
 import dev.quorate.http.page.Sessions;
 import dev.quorate.http.page.Site;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -93,17 +89,12 @@ final class PageStage implements Board, AutoCloseable {
             clusters.put(name, new HeldCluster(cluster));
             inventories.put(name, cluster.inventory(List.of(room)));
         });
-        engine = new Engine(
-                new Parts(
-                        clusters.keySet().stream().map(this::watched).toList(),
-                        Runbooks.all(),
-                        Policy.standard(),
-                        people("alice", "bob"),
-                        store,
-                        Witness.NOBODY,
-                        clock,
-                        new RateLimit(1_000_000, Duration.ofSeconds(1))),
-                new WatchSettings(Map.of(), true, WatchSettings.EVERY));
+        engine = RehearsalBot.builder(clock, store)
+                .clusters(clusters.keySet().stream().map(this::watched).toList())
+                .people(people("alice", "bob"))
+                .withoutRateLimit()
+                .watch(new WatchSettings(Map.of(), true, WatchSettings.EVERY))
+                .build();
         engine.connect(List.of(chat));
         engine.recover();
         try {

@@ -2,13 +2,9 @@ package dev.quorate.deploy.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -25,7 +21,7 @@ import dev.quorate.core.testing.Sample;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,13 +162,11 @@ final class TwoPeopleTest {
         cluster.wipe(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
-        var engine = new Engine(new Parts(
-                List.of(new Watched(cluster.inventory(rooms), cluster, cluster)),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
-                configuration.people(),
-                journal.store(),
-                clock));
+        var engine = RehearsalBot.builder(clock, journal.store())
+                .cluster(cluster.inventory(rooms), cluster)
+                .rule(rule)
+                .people(configuration.people())
+                .build();
         engine.connect(List.of(
                 new ScriptedChat("slack", "slack"),
                 new ScriptedChat("discord", "discord"),

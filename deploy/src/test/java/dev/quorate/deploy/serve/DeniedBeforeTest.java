@@ -3,6 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.layout.CardView;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,8 @@ final class DeniedBeforeTest {
     @TempDir
     Path folder;
 
-    private static String denied(ConfiguredBot bot, String who, String why) throws InterruptedException {
-        var plan = bot.asks("alice", ASK);
+    private static String denied(RehearsalBot bot, String who, String why) throws InterruptedException {
+        var plan = bot.plan("alice", ASK);
         bot.reply(who, "deny " + plan + " because " + why);
         bot.clock.advance(Duration.ofSeconds(2));
         return plan;
@@ -24,7 +25,7 @@ final class DeniedBeforeTest {
 
     @Test
     void the_card_and_the_brief_begin_with_who_denied_and_why() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, "{}")) {
+        try (var bot = ConfiguredBot.start(folder, "{}")) {
             var plan = denied(bot, "bob", "peak `traffic`");
 
             var card = CardView.whole(bot.card("alice", "ask again " + plan));
@@ -37,7 +38,7 @@ final class DeniedBeforeTest {
 
     @Test
     void the_same_ask_by_anybody_shows_every_denial_and_another_ask_none() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, "{}")) {
+        try (var bot = ConfiguredBot.start(folder, "{}")) {
             denied(bot, "bob", "peak traffic");
             denied(bot, "carol", "the backup is old");
 
@@ -55,7 +56,7 @@ final class DeniedBeforeTest {
 
     @Test
     void after_a_day_only_ask_again_shows_it() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, "{}")) {
+        try (var bot = ConfiguredBot.start(folder, "{}")) {
             var plan = denied(bot, "bob", "peak traffic");
             bot.clock.advance(Duration.ofHours(25));
 

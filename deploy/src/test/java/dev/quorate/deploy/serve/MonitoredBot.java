@@ -1,17 +1,10 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.People;
-import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Alerts;
@@ -22,7 +15,7 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.http.Routes;
 import dev.quorate.http.monitoring.Heartbeat;
 import dev.quorate.http.monitoring.Leader;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -38,14 +31,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// A leading bot with a real listener and a rehearsal cluster. Its watch looks when the test lets time pass.
+/// The test bot as a leader with a real HTTP listener. Its watch observes when the test lets time pass.
 final class MonitoredBot implements AutoCloseable {
     static final String ALERTS_TOKEN = "token-of-alertmanager";
     static final String METRICS_TOKEN = "token-of-prometheus";
 
-    final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:00:00Z"));
-    final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
-    final ScriptedChat chat = new ScriptedChat("console");
+    private final RehearsalBot bot = RehearsalBot.unstarted("lab", Instant.parse("2026-11-22T02:00:00Z"));
+    final SettableClock clock = bot.clock;
+    final SimulatedCluster cluster = bot.cluster;
+    final ScriptedChat chat = bot.chat;
     final Web web = new Web("1.2.3", clock);
     final Heartbeat heartbeat = new Heartbeat(clock);
     final int port = freePort();
@@ -55,7 +49,6 @@ final class MonitoredBot implements AutoCloseable {
             .proxy(HttpClient.Builder.NO_PROXY)
             .version(HttpClient.Version.HTTP_1_1)
             .build();
-    private int said;
 
     /// `keys` are further ones of `http`, each after a comma.
     MonitoredBot(Path folder, String keys) {
@@ -64,17 +57,10 @@ final class MonitoredBot implements AutoCloseable {
         files.put("metrics-token", METRICS_TOKEN + "\n", "rw-------");
         var read = ConfigurationFile.read(files.write(
                 ConfigurationFolder.CONSOLE_ONLY + "defaults: {watch: true}\nhttp: {listen: " + port + keys + "}\n"));
-        engine = new Engine(
-                new Parts(
-                        List.of(new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
-                        Runbooks.all(),
-                        read.policy(),
-                        read.people(),
-                        new MemoryJournal().store(),
-                        clock),
-                read.watch());
-        engine.connect(List.of(chat));
-        engine.recover();
+        bot.entries = own -> List.of(new Watched(own.inventory(), cluster, cluster));
+        bot.configuration.policy(read.policy()).people(read.people()).watch(read.watch());
+        bot.start();
+        engine = bot.engine();
         web.configure(read.http(), Routes.NONE);
         leads(views -> views, engine.watch());
     }
@@ -106,22 +92,12 @@ final class MonitoredBot implements AutoCloseable {
 
     /// Returns the id of the plan.
     String asks(String words) throws InterruptedException {
-        says("alice", words);
-        return ((Notice.CardShown) chat.await(Notice.CardShown.class::isInstance, Await.DEADLINE))
-                .card()
-                .request()
-                .plan()
-                .digest()
-                .brief();
+        return bot.plan(words);
     }
 
     void approves(String plan) throws InterruptedException {
-        says("bob", "approve " + plan);
-        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.DONE, Await.DEADLINE);
-    }
-
-    private void says(String who, String words) {
-        engine.handle(new Incoming(new People.Account("unix", who), new Place("console:ops", "t" + ++said), words));
+        bot.approve(plan);
+        bot.awaits(RunState.DONE);
     }
 
     String metrics() {
@@ -163,6 +139,6 @@ final class MonitoredBot implements AutoCloseable {
     public void close() {
         client.close();
         web.close();
-        engine.close();
+        bot.close();
     }
 }

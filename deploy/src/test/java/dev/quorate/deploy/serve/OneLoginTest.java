@@ -23,21 +23,21 @@ final class OneLoginTest {
     @ParameterizedTest
     @ValueSource(strings = {"alice", "alice2", "carol", "dave"})
     void nobody_votes_asks_or_resumes_as_somebody_else(String login) throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, "{}")) {
-            var plan = bot.asks("alice", ASK);
+        try (var bot = ConfiguredBot.start(folder, "{}")) {
+            var plan = bot.plan("alice", ASK);
 
             for (var text : List.of("approve " + plan, "deny " + plan + " because no", ASK, "resume", "retry")) {
                 assertThat(bot.reply("bob, logged in as " + login, text).text())
                         .contains("You are logged in as " + login, "One login is one person");
             }
-            assertThat(bot.newest().votes()).isEmpty();
+            assertThat(bot.newestRun().votes()).isEmpty();
         }
     }
 
     @Test
     void a_login_that_is_nobodys_speaks_for_one_person_of_a_plan_and_is_on_record() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, TWO)) {
-            var plan = bot.asks("alice, logged in as ubuntu", ASK);
+        try (var bot = ConfiguredBot.start(folder, TWO)) {
+            var plan = bot.plan("alice, logged in as ubuntu", ASK);
 
             assertThat(bot.reply("bob, logged in as ubuntu", "approve " + plan).text())
                     .contains("The login unix:ubuntu has already spoken as alice");
@@ -45,9 +45,9 @@ final class OneLoginTest {
                     .contains("counts");
             assertThat(bot.reply("carol, logged in as core", "approve " + plan).text())
                     .contains("The login unix:core has already spoken as bob");
-            assertThat(new PostMortem(bot.newest()).approvers()).isEqualTo("bob (logged in as core)");
+            assertThat(new PostMortem(bot.newestRun()).approvers()).isEqualTo("bob (logged in as core)");
 
-            var run = bot.newest();
+            var run = bot.newestRun();
             assertThat(Eligibility.sharedLogin(
                             run.request(), run.votes(), run.support(), "carol", "unix:carol, logged in as ubuntu"))
                     .isPresent();
@@ -56,8 +56,8 @@ final class OneLoginTest {
 
     @Test
     void two_logins_of_one_person_are_one_vote() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, TWO)) {
-            var plan = bot.asks("bob", ASK);
+        try (var bot = ConfiguredBot.start(folder, TWO)) {
+            var plan = bot.plan("bob", ASK);
 
             assertThat(bot.reply("alice2, logged in as alice", "approve " + plan)
                             .text())
@@ -68,13 +68,13 @@ final class OneLoginTest {
 
     @Test
     void a_plan_waits_under_the_rule_of_its_cluster_and_is_void_when_that_changes() throws InterruptedException {
-        try (var bot = new ConfiguredBot(folder, TWO)) {
+        try (var bot = ConfiguredBot.start(folder, TWO)) {
             assertThat(bot.card("alice", ASK).request().rule().approvals()).isEqualTo(2);
 
-            bot.restart(TWO);
-            assertThat(bot.newest().state()).isEqualTo(RunState.WAITING);
-            bot.restart("{}");
-            assertThat(bot.newest().state()).isEqualTo(RunState.VOID);
+            ConfiguredBot.restart(bot, folder, TWO);
+            assertThat(bot.newestRun().state()).isEqualTo(RunState.WAITING);
+            ConfiguredBot.restart(bot, folder, "{}");
+            assertThat(bot.newestRun().state()).isEqualTo(RunState.VOID);
         }
     }
 }

@@ -1,15 +1,10 @@
 package dev.quorate.deploy.store;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
-import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -18,7 +13,6 @@ import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
-import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.WatchSettings;
@@ -27,7 +21,8 @@ import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.SqlJournal;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.AwayChat;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +34,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -115,9 +109,14 @@ final class ReleasedStore {
             watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var policy = new Policy(Map.of(Risk.CHANGING, two, Risk.DESTRUCTIVE, two, Risk.DISASTER, two));
-        var engine = new Engine(new Parts(watched, Runbooks.all(), policy, people(), journal.store(), clock), watch);
-        engine.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
+        var engine = RehearsalBot.builder(clock, journal.store())
+                .clusters(watched)
+                .rule(two)
+                .people(people())
+                .watch(watch)
+                .build();
+        // Slack has the old card and takes nothing new.
+        engine.connect(List.of(new ScriptedChat("console", "unix"), new AwayChat("slack", true)));
         engine.recover();
         return engine;
     }
@@ -149,26 +148,5 @@ final class ReleasedStore {
             accounts.put(new Account("slack", "U0" + name.toUpperCase(Locale.ROOT)), person);
         }
         return new Roster(accounts);
-    }
-
-    /// A Slack that has the old card and takes nothing new.
-    private static final class Away implements ChatPort.Queued {
-        @Override
-        public String chat() {
-            return "slack";
-        }
-
-        @Override
-        public boolean showsWhole(RunId run) {
-            return true;
-        }
-
-        @Override
-        public void tellUnstored(Place place, Notice.Incident incident) {
-            throw new AssertionError("the outbox has refused " + incident);
-        }
-
-        @Override
-        public void collect() {}
     }
 }

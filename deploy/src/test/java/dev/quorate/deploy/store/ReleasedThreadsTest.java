@@ -14,11 +14,9 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
@@ -30,7 +28,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -167,13 +165,10 @@ final class ReleasedThreadsTest {
         var people = new HashMap<Account, Person>();
         ALICE.forEach((chat, id) -> people.put(new Account(chat, id), new Person("alice", oncall)));
         BOB.forEach((chat, id) -> people.put(new Account(chat, id), new Person("bob", oncall)));
-        return new Engine(new Parts(
-                List.of(watched("waiting"), watched("halfway")),
-                Runbooks.all(),
-                Policy.standard(),
-                new Roster(people),
-                store,
-                clock));
+        return RehearsalBot.builder(clock, store)
+                .clusters(List.of(watched("waiting"), watched("halfway")))
+                .people(new Roster(people))
+                .build();
     }
 
     private Watched watched(String name) throws IOException {

@@ -6,19 +6,12 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
@@ -28,14 +21,13 @@ import dev.quorate.host.SshSettings;
 import dev.quorate.journal.SpoolFolder;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.journal.StateDisk;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// A process with little memory: a whole bot with its record on disk and Slack, on a cluster in memory of which one
@@ -44,7 +36,7 @@ import java.util.function.BooleanSupplier;
 /// Its arguments: its folder, the folder with the keys, the port of the host, the Web API, how many lines come.
 final class StreamingBot {
     static final String CHANNEL = "C0FLOOD01";
-    private static final Set<String> ON_CALL = Set.of("etcd-oncall");
+
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
     private final HeldClock clock = new HeldClock();
@@ -58,16 +50,11 @@ final class StreamingBot {
         var simulated = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         simulated.kill(2);
         cluster = new FloodedCluster(simulated, hosts, lines, clock);
-        var rule = new Rule(1, ON_CALL, Duration.ofMinutes(15), false, false);
-        engine = new Engine(new Parts(
-                List.of(new Watched(simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster, cluster)),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
-                new Roster(Map.of(
-                        new Account("unix", "alice"), new Person("alice", ON_CALL),
-                        new Account("unix", "bob"), new Person("bob", ON_CALL))),
-                store,
-                clock));
+        engine = RehearsalBot.builder(clock, store)
+                .cluster(simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster)
+                .rule(RehearsalBot.approvals(1))
+                .onCall("alice", "bob")
+                .build();
         var settings = new Settings(
                 api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
         slack = new SlackChat(settings, new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));

@@ -1,31 +1,18 @@
 package dev.quorate.runbooks.engine;
 
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
-import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.RehearsalBot;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -36,25 +23,11 @@ import org.junit.jupiter.api.Test;
 final class SeveralClustersTest {
     private static final Account BOB = new Account("unix", "bob");
 
-    private final SettableClock clock = new SettableClock(RehearsalBot.START);
-    private final SimulatedCluster eu = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
-    private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, clock);
-    private final ScriptedChat chat = new ScriptedChat("console");
-    private final Engine engine = new Engine(new Parts(
-            List.of(watched(eu), watched(us)),
-            Runbooks.all(),
-            new Policy(Map.of(Risk.CHANGING, RULE, Risk.DESTRUCTIVE, RULE, Risk.DISASTER, RULE)),
-            new Roster(Map.of(
-                    new Account("unix", "alice"),
-                    new Person("alice", Set.of("etcd-oncall")),
-                    BOB,
-                    new Person("bob", Set.of("etcd-oncall")))),
-            new MemoryJournal().store(),
-            clock));
-
+    private final RehearsalBot bot = RehearsalBot.unstarted("prod-eu", RehearsalBot.START);
+    private final SimulatedCluster eu = bot.cluster;
+    private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, bot.clock);
+    private final ScriptedChat chat = bot.chat;
     private int heard;
-
-    private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
 
     private static Watched watched(SimulatedCluster cluster) {
         return new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster);
@@ -62,16 +35,18 @@ final class SeveralClustersTest {
 
     @BeforeEach
     void listens() {
-        engine.connect(List.of(chat));
+        bot.entries = _ -> List.of(watched(eu), watched(us));
+        bot.configuration.rule(RehearsalBot.approvals(1));
+        bot.start();
     }
 
     @AfterEach
     void ends() {
-        engine.close();
+        bot.close();
     }
 
     private void says(Account who, String thread, String text) {
-        engine.handle(new Incoming(who, new Place("console:ops", thread), text));
+        bot.engine().handle(new Incoming(who, new Place("console:ops", thread), text));
     }
 
     /// Waits for a matching notice in that thread, skipping the earlier notices.

@@ -2,18 +2,12 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -29,9 +23,7 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.RehearsalBot;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -44,9 +36,7 @@ final class SharedChatTest {
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final PortInterceptor interceptor = new PortInterceptor(cluster);
     private final Store store = new MemoryJournal().store();
-    private final Roster people = new Roster(Map.of(
-            new Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
-            new Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall"))));
+    private final Roster people = RehearsalBot.roster(List.of("unix"), "alice", "bob");
     private final ScriptedChat here = new ScriptedChat("console");
     private final ScriptedChat there = new ScriptedChat("console");
     private final Relay relay = new Relay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
@@ -62,14 +52,11 @@ final class SharedChatTest {
     }
 
     private Engine opened() {
-        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var made = new Engine(new Parts(
-                List.of(new Watched(cluster.inventory(List.of("console:ops")), interceptor, interceptor)),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
-                people,
-                store,
-                clock));
+        var made = RehearsalBot.builder(clock, store)
+                .cluster(cluster.inventory(List.of("console:ops")), interceptor)
+                .rule(RehearsalBot.approvals(1))
+                .people(people)
+                .build();
         made.connect(List.of(new ChatPort.Shared(here)));
         made.recover();
         return made;

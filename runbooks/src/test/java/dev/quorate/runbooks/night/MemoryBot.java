@@ -1,25 +1,20 @@
 package dev.quorate.runbooks.night;
 
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.simulation.SeededScheduler;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +22,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// One process of the bot, with a console. Its threads run only when they are given a turn, so dropping it is a kill.
 final class MemoryBot implements ChatPort.Live {
@@ -37,8 +30,6 @@ final class MemoryBot implements ChatPort.Live {
 
     private static final String ROOM = "console:ops";
     private static final int BRIEF = 8;
-    private static final Roster PEOPLE = new Roster(Stream.of("alice", "bob", "carol")
-            .collect(Collectors.toMap(MemoryBot::account, name -> new Person(name, Set.of("etcd-oncall")))));
 
     private final SeededScheduler scheduler = new SeededScheduler();
     private final Engine engine;
@@ -49,17 +40,16 @@ final class MemoryBot implements ChatPort.Live {
     MemoryBot(SimulatedCluster cluster, Store store, Clock clock, boolean isWatched, Consumer<Line> room) {
         watching = Optional.of(clock).filter(_ -> isWatched);
         this.room = room;
-        var watched = new Watched(cluster.inventory(List.of(ROOM)), cluster, cluster);
-        engine = new Engine(
-                new Parts(List.of(watched), Runbooks.all(), Policy.standard(), PEOPLE, store, clock),
-                isWatched
-                        ? new WatchSettings(
-                                Map.of(watched.inventory().name(), Set.of("etcd-oncall")), false, WatchSettings.EVERY)
-                        : WatchSettings.OFF);
-    }
-
-    private static Account account(String name) {
-        return new Account("unix", name);
+        var inventory = cluster.inventory(List.of(ROOM));
+        engine = RehearsalBot.builder(clock, store)
+                .cluster(inventory, cluster)
+                .onCall("alice", "bob", "carol")
+                .watch(
+                        isWatched
+                                ? new WatchSettings(
+                                        Map.of(inventory.name(), Set.of("etcd-oncall")), false, WatchSettings.EVERY)
+                                : WatchSettings.OFF)
+                .build();
     }
 
     void start() {
@@ -86,7 +76,7 @@ final class MemoryBot implements ChatPort.Live {
     }
 
     void handle(String person, String words) {
-        run(() -> engine.handle(new Incoming(account(person), new Place(ROOM, THREAD), words)));
+        run(() -> engine.handle(new Incoming(new Account("unix", person), new Place(ROOM, THREAD), words)));
     }
 
     private void run(Runnable work) {

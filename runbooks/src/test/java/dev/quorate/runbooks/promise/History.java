@@ -1,12 +1,8 @@
 package dev.quorate.runbooks.promise;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Outcome;
@@ -20,6 +16,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -448,13 +445,12 @@ final class History implements AutoCloseable {
         read = configuration;
         var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false);
         var interceptor = new ActionInterceptor(cluster, this::saving, this::changing);
-        var made = new Engine(new Parts(
-                List.of(new Watched(cluster.inventory(List.copyOf(ROOMS.values())), interceptor, interceptor)),
-                List.of(new MinimalRunbook()),
-                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
-                read,
-                store,
-                machines.clock(machine)));
+        var made = RehearsalBot.builder(machines.clock(machine), store)
+                .cluster(cluster.inventory(List.copyOf(ROOMS.values())), interceptor)
+                .runbooks(List.of(new MinimalRunbook()))
+                .rule(rule)
+                .people(read)
+                .build();
         made.connect(List.of(slack, new ScriptedChat("console", "unix")));
         return made;
     }

@@ -1,12 +1,9 @@
 package dev.quorate.runbooks.simulation;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -18,7 +15,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.Story;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,13 +137,10 @@ final class World {
     private SimulatedProcess begun() {
         var made = new SimulatedProcess(
                 this,
-                self -> new Engine(new Parts(
-                        List.of(watchedBy(self)),
-                        Runbooks.all(),
-                        Policy.standard(),
-                        SimulatedPeople.roster(),
-                        new FaultyStore(this, self).store(),
-                        self)));
+                self -> RehearsalBot.builder(self, new FaultyStore(this, self).store())
+                        .clusters(List.of(watchedBy(self)))
+                        .people(SimulatedPeople.roster())
+                        .build());
         truth.begins();
         if (draw.isCrowded()) {
             restartAudit.begins(memory.journal().open());

@@ -1,34 +1,19 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Continuity;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
-import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
-import dev.quorate.runbooks.Runbooks;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +24,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// A whole bot on the rehearsal ports whose chat is always down, so tests read its notices from the outbox. Tests can
-/// change its people and what is known about their accounts.
-public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
+/// The test bot in a chat that is always down, so tests read its notices from the outbox. Tests can change its people
+/// and what is known about their accounts.
+public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, People {
     public static final String ROOM = "slack:C1";
 
-    public final SettableClock clock = new SettableClock(RehearsalBot.START);
-    public final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
-    public final PortInterceptor interceptor = new PortInterceptor(cluster);
-    public final MemoryJournal journal = new MemoryJournal();
     public final Map<String, Set<String>> groups = new ConcurrentHashMap<>(Map.of(
             "alice", Set.of("etcd-oncall"),
             "bob", Set.of("etcd-oncall"),
@@ -65,14 +46,14 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     public volatile boolean showsWhole = true;
 
     /// The rule for every risk level. It applies from the next start.
-    public volatile Rule rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+    public volatile Rule rule = approvals(1);
 
     /// Whether the cluster is in the configuration, from the next start on.
     public volatile boolean watches = true;
 
     private final Map<String, Integer> looks = new ConcurrentHashMap<>();
     private final Store store;
-    private Engine engine;
+
     private int said;
     private volatile boolean dead;
 
@@ -81,41 +62,38 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     public OutboxBot(UnaryOperator<Store> wrapped) {
+        super("prod-eu", START);
         store = wrapped.apply(journal.store());
+        rooms = List.of(CONSOLE_ROOM, ROOM);
+        entries = entry -> watches ? List.of(entry) : List.of();
+        configuration.store(store).people(this).rule(rule);
         cluster.wipe(2);
-        engine = opened();
+        connect();
     }
 
     public void looksForWhatOthersKept() {
-        engine.handleStoredMessages();
+        engine().handleStoredMessages();
     }
 
-    private Engine opened() {
-        var watched = new Watched(cluster.inventory(List.of("console:ops", ROOM)), interceptor, interceptor);
-        var made = new Engine(new Parts(
-                watches ? List.of(watched) : List.of(),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
-                this,
-                store,
-                clock));
-        made.connect(List.of(this));
-        return made;
+    @Override
+    List<ChatPort> chats() {
+        return List.of(this);
     }
 
-    public void tick() {
-        engine.tick();
+    @Override
+    String room() {
+        return ROOM;
     }
 
     /// Kills the bot without notice.
     public void dies() {
-        engine.close();
+        engine().close();
         dead = true;
     }
 
     /// Shuts down cleanly, and waits until no run is executing.
     public void parks() {
-        engine.park(Await.DEADLINE);
+        engine().park(Await.DEADLINE);
     }
 
     public void returns() {
@@ -123,9 +101,10 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     public void returns(Continuity continuity) {
-        engine = opened();
+        configuration.rule(rule);
+        connect();
         dead = false;
-        engine.recover(continuity);
+        engine().recover(continuity);
     }
 
     @Override
@@ -176,7 +155,7 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     public void hears(Incoming incoming) {
-        engine.handle(incoming);
+        engine().handle(incoming);
     }
 
     public Incoming said(String who, String text, Manner manner) {
@@ -201,6 +180,7 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
         return await(outboxEntry -> outboxEntry.place().equals(incoming.place()));
     }
 
+    @Override
     public Notice reply(String who, String text) throws InterruptedException {
         return reply(who, text, Manner.ADDRESSED);
     }
@@ -219,18 +199,12 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
 
     /// Asks for a replacement and returns the plan's digest as posted.
     public String plan() throws InterruptedException {
-        return ((Notice.CardShown) reply("alice", "replace member 10.0.1.2 because it is dead"))
-                .card()
-                .request()
-                .plan()
-                .digest()
-                .brief();
+        return plan("replace member 10.0.1.2 because it is dead");
     }
 
-    public Notice awaits(RunState state) throws InterruptedException {
-        return await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
-                && run.state() == state
-                && !run.text().startsWith("heard: "));
+    @Override
+    public Notice awaitNotice(Predicate<Notice> fits) throws InterruptedException {
+        return await(outboxEntry -> fits.test(outboxEntry.notice()));
     }
 
     public Notice await(Predicate<Outgoing> fits) throws InterruptedException {
@@ -266,25 +240,12 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     public List<Outgoing> outboxEntries() {
-        return journal.store().outbox().waiting(chat(), 0, 10_000).stream()
-                .map(OutboxEntry::outgoing)
-                .toList();
+        return posted();
     }
 
     public List<String> texts() {
         return outboxEntries().stream()
                 .map(outboxEntry -> outboxEntry.notice().text())
                 .toList();
-    }
-
-    public List<RunEvent> record() {
-        return journal.entries(journal.runs().getFirst()).stream()
-                .map(Entry::event)
-                .toList();
-    }
-
-    @Override
-    public void close() {
-        engine.close();
     }
 }

@@ -9,13 +9,25 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
+import dev.quorate.core.engine.RateLimit;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.People;
 import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.port.Witness;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -23,44 +35,64 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.watch.Paging;
+import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// A whole bot on the rehearsal ports, and people who talk to it.
-public final class RehearsalBot implements AutoCloseable {
+/// The bot of all tests: the real engine on a simulated cluster, with its audit record in memory and people who talk
+/// to it at a console. A test that brings its own clock, store and chats takes only the engine, from `builder`.
+public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, ThreeChatBot {
     public static final Instant START = Instant.parse("2026-11-22T02:11:40Z");
+    public static final String CONSOLE_ROOM = "console:ops";
+    private static final Set<String> ON_CALL = Set.of("etcd-oncall");
+    private static final String ETCD_VERSION = "3.4.23";
     private static final RunState[] AT_REST = {
         RunState.STOPPED, RunState.NEEDS_PERSON, RunState.DONE, RunState.FAILED, RunState.VOID
     };
 
-    public final SettableClock clock = new SettableClock(START);
+    public final SettableClock clock;
     public final SimulatedCluster cluster;
     public final PortInterceptor interceptor;
-    public final MemoryJournal journal;
-    /// Takes effect at the next start.
-    public Optional<Distribution> manager = Optional.empty();
+    public final MemoryJournal journal = new MemoryJournal();
 
-    /// Makes the entries of the configuration from the cluster. Takes effect at the next start.
+    /// Takes effect at the next start, like the fields below it. Its clusters come from `entries`.
+    public final Builder configuration;
+
+    /// Makes the entries of the configuration from the cluster.
     public Function<Watched, List<Watched>> entries = List::of;
 
-    /// The `cluster-id` of the configuration. Takes effect at the next start.
+    public List<String> rooms = List.of(CONSOLE_ROOM);
+    public Optional<Distribution> manager = Optional.empty();
+
+    /// The `cluster-id` of the configuration.
     public Optional<ClusterId> pinned = Optional.empty();
 
+    /// The console.
     public ScriptedChat chat = new ScriptedChat("console");
+
+    public List<ChatPort> otherChats = List.of();
+
     private final SimulatedCluster.Size size;
-    private Engine engine;
-    private int said;
+    private @Nullable Engine engine;
+    private int messages;
     /// The extra text that an approver of the newest plan must type.
     private String typed = "";
 
@@ -69,81 +101,255 @@ public final class RehearsalBot implements AutoCloseable {
     }
 
     public RehearsalBot(SimulatedCluster.Size size) {
-        this(size, "3.4.23");
+        this(size, ETCD_VERSION);
     }
 
-    /// Creates a bot whose cluster runs this etcd version.
+    /// Starts a bot whose cluster runs this etcd version.
     public RehearsalBot(SimulatedCluster.Size size, String version) {
+        this("prod-eu", size, version, START);
+        start();
+    }
+
+    RehearsalBot(String name, Instant now) {
+        this(name, new SimulatedCluster.Size(3, 0, 0), ETCD_VERSION, now);
+    }
+
+    private RehearsalBot(String name, SimulatedCluster.Size size, String version, Instant now) {
         this.size = size;
+        clock = new SettableClock(now);
         cluster = new SimulatedCluster(
-                new ClusterName("prod-eu"), size, Version.parse(version).orElseThrow(), clock);
+                new ClusterName(name), size, Version.parse(version).orElseThrow(), clock);
         interceptor = new PortInterceptor(cluster);
-        journal = new MemoryJournal();
-        engine = open();
+        configuration = builder(clock, journal.store());
+    }
+
+    /// Creates a bot with a cluster of three members. Configure it, then call `start`.
+    public static RehearsalBot unstarted(String clusterName, Instant now) {
+        return new RehearsalBot(clusterName, now);
+    }
+
+    public static Builder builder(Clock clock, Store store) {
+        return new Builder(clock, store);
+    }
+
+    /// The configuration of an engine. It begins with all runbooks and the standard policy. Alice, bob and carol are
+    /// on call, and dave is in no group.
+    public static final class Builder {
+        private final Clock clock;
+        private Store store;
+        private List<Watched> clusters = List.of();
+        private List<Runbook> runbooks = Runbooks.all();
+        private Policy policy = Policy.standard();
+        private People people = new Roster(Map.of(
+                new Account("unix", "alice"), new Person("alice", ON_CALL),
+                new Account("slack", "U1"), new Person("alice", ON_CALL),
+                new Account("unix", "bob"), new Person("bob", ON_CALL),
+                new Account("unix", "carol"), new Person("carol", ON_CALL),
+                new Account("unix", "dave"), new Person("dave", Set.of())));
+        private Witness witness = Witness.NOBODY;
+        private RateLimit rateLimit = RateLimit.standard();
+        private WatchSettings watch = WatchSettings.OFF;
+        private Paging paging = Paging.OFF;
+
+        private Builder(Clock clock, Store store) {
+            this.clock = clock;
+            this.store = store;
+        }
+
+        public Builder store(Store store) {
+            this.store = store;
+            return this;
+        }
+
+        public Builder clusters(List<Watched> clusters) {
+            this.clusters = clusters;
+            return this;
+        }
+
+        public Builder runbooks(List<Runbook> runbooks) {
+            this.runbooks = runbooks;
+            return this;
+        }
+
+        public Builder policy(Policy policy) {
+            this.policy = policy;
+            return this;
+        }
+
+        public Builder people(People people) {
+            this.people = people;
+            return this;
+        }
+
+        public Builder witness(Witness witness) {
+            this.witness = witness;
+            return this;
+        }
+
+        public Builder watch(WatchSettings watch) {
+            this.watch = watch;
+            return this;
+        }
+
+        public Builder paging(Paging paging) {
+            this.paging = paging;
+            return this;
+        }
+
+        /// Sets the only cluster. `ports` are its etcd and its hosts.
+        public <P extends EtcdPort & HostPort> Builder cluster(Inventory inventory, P ports) {
+            return clusters(List.of(new Watched(inventory, ports, ports)));
+        }
+
+        /// Sets one rule for every risk.
+        public Builder rule(Rule rule) {
+            return policy(new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)));
+        }
+
+        /// Makes these logins the only people. All are on call.
+        public Builder onCall(String... logins) {
+            return people(roster(List.of("unix"), logins));
+        }
+
+        public Builder withoutRateLimit() {
+            rateLimit = new RateLimit(1_000_000, Duration.ofSeconds(1));
+            return this;
+        }
+
+        /// Returns an engine that has no chats yet, and has not recovered.
+        public Engine build() {
+            return new Engine(
+                    new Parts(clusters, runbooks, policy, people, store, witness, clock, rateLimit), watch, paging);
+        }
+    }
+
+    /// A rule that asks only for this many approvals from those on call.
+    public static Rule approvals(int count) {
+        return new Rule(count, ON_CALL, Duration.ofMinutes(15), false, false);
+    }
+
+    /// People who are on call, and have an account of their name in each of these chats.
+    public static Roster roster(List<String> chats, String... names) {
+        var people = new HashMap<Account, Person>();
+        for (var name : names) {
+            chats.forEach(kind -> people.put(new Account(kind, name), new Person(name, ON_CALL)));
+        }
+        return new Roster(people);
     }
 
     public Watched watched() {
         return new Watched(inventory(), interceptor, interceptor);
     }
 
-    private Engine open() {
-        var on = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        var made = new Engine(new Parts(
-                entries.apply(watched()),
-                Runbooks.all(),
-                new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),
-                new Roster(Map.of(
-                        new Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
-                        new Account("slack", "U1"), new Person("alice", Set.of("etcd-oncall")),
-                        new Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
-                        new Account("unix", "carol"), new Person("carol", Set.of("etcd-oncall")),
-                        new Account("unix", "dave"), new Person("dave", Set.of()))),
-                journal.store(),
-                clock));
-        made.connect(List.of(chat));
-        made.recover();
+    /// Starts a new engine on the same audit record.
+    public void start() {
+        connect().recover();
+    }
+
+    /// Like `start`, but does not recover.
+    final Engine connect() {
+        var made = configuration.clusters(entries.apply(watched())).build();
+        engine = made;
+        made.connect(chats());
         return made;
+    }
+
+    List<ChatPort> chats() {
+        return Stream.concat(otherChats.stream(), Stream.of(chat)).toList();
+    }
+
+    /// Where people talk unless they name a room.
+    String room() {
+        return CONSOLE_ROOM;
+    }
+
+    public Engine engine() {
+        return Objects.requireNonNull(engine, "the bot was not started");
     }
 
     /// Kills the bot without notice and restarts it.
     public void dieAndReturn() {
-        engine.close();
+        engine().close();
         chat = new ScriptedChat("console");
-        engine = open();
+        start();
     }
 
-    public void says(String who, String text) {
-        says(new Account("unix", who), text);
+    /// Sends the text in a new thread, and returns that. `who` is a login, or `bob, logged in as alice`.
+    public Place says(String who, String text) {
+        return says(room(), who, text);
+    }
+
+    public Place says(String room, String who, String text) {
+        var place = newThread(room);
+        var kind = place.chat().equals("console") ? "unix" : place.chat();
+        engine().handle(new Incoming(Account.of(kind, who), place, text));
+        return place;
     }
 
     public void says(Account account, String text) {
-        engine.handle(new Incoming(account, new Place("console:ops", "t" + ++said), text));
+        engine().handle(new Incoming(account, newThread(room()), text));
+    }
+
+    public Place newThread(String room) {
+        return new Place(room, "t" + ++messages);
     }
 
     /// Sends the text and returns the first notice in the same thread.
     public Notice reply(String who, String text) throws InterruptedException {
-        says(who, text);
-        var thread = "t" + said;
-        chat.await(_ -> firstIn(thread).isPresent(), Await.DEADLINE);
-        return firstIn(thread).orElseThrow();
+        var place = says(who, text);
+        awaitNotice(_ -> !told(place).isEmpty());
+        return told(place).getFirst();
     }
 
-    private Optional<Notice> firstIn(String thread) {
-        return chat.told().stream()
-                .filter(told -> told.place().thread().equals(thread))
-                .map(ScriptedChat.Told::notice)
-                .findFirst();
+    /// Returns the first notice that fits, in the chat where people talk.
+    public Notice awaitNotice(Predicate<Notice> fits) throws InterruptedException {
+        return chat.await(fits, Await.DEADLINE);
+    }
+
+    /// Everything that was posted in one chat, in order. For any chat but the console, that is what the outbox holds.
+    public List<Outgoing> told(String chatName) {
+        return chatName.equals("console")
+                ? chat.told().stream()
+                        .map(told -> new Outgoing(told.place(), told.notice()))
+                        .toList()
+                : journal.store().outbox().waiting(chatName, 0, 10_000).stream()
+                        .map(OutboxEntry::outgoing)
+                        .toList();
+    }
+
+    public List<Notice> told(Place place) {
+        return told(place.chat()).stream()
+                .filter(told -> told.place().equals(place))
+                .map(Outgoing::notice)
+                .toList();
+    }
+
+    /// The number of notices so far, in the chat where people talk.
+    public int told() {
+        return posted().size();
+    }
+
+    final List<Outgoing> posted() {
+        return told(new Place(room(), "").chat());
+    }
+
+    public Card card(String who, String ask) throws InterruptedException {
+        var notice = reply(who, ask);
+        if (notice instanceof Notice.CardShown(var card)) {
+            return card;
+        }
+        throw new IllegalStateException("no plan: " + notice.text());
+    }
+
+    /// Returns the short ID of the plan.
+    public String plan(String who, String ask) throws InterruptedException {
+        var request = card(who, ask).request();
+        typed = request.rule().typeClusterName() ? " on " + inventory().name() + " because it is time" : "";
+        return request.plan().digest().brief();
     }
 
     public String plan(String ask) throws InterruptedException {
-        var notice = reply("alice", ask);
-        if (notice instanceof Notice.CardShown(var card)) {
-            typed = card.request().rule().typeClusterName() ? " on prod-eu because it is time" : "";
-            return card.request().plan().digest().brief();
-        }
-        throw new IllegalStateException("no plan: " + notice.text());
+        return plan("alice", ask);
     }
 
     /// Asks, and has it approved by as many as it takes.
@@ -178,13 +384,13 @@ public final class RehearsalBot implements AutoCloseable {
 
     public Notice awaits(RunState... states) throws InterruptedException {
         var wanted = Set.of(states);
-        return chat.await(found -> isInState(found, wanted), Await.DEADLINE);
+        return awaitNotice(found -> isInState(found, wanted));
     }
 
     /// Like `awaits`, but skips the first `told` notices.
     public Notice awaitsAfter(int told, RunState... states) throws InterruptedException {
         var wanted = Set.of(states);
-        chat.await(_ -> after(told, wanted).isPresent(), Await.DEADLINE);
+        awaitNotice(_ -> after(told, wanted).isPresent());
         return after(told, wanted).orElseThrow();
     }
 
@@ -196,25 +402,25 @@ public final class RehearsalBot implements AutoCloseable {
     }
 
     private Optional<Notice> after(int told, Set<RunState> states) {
-        return chat.told().stream()
+        return posted().stream()
                 .skip(told)
-                .map(ScriptedChat.Told::notice)
+                .map(Outgoing::notice)
                 .filter(found -> isInState(found, states))
                 .findFirst();
-    }
-
-    public int told() {
-        return chat.told().size();
     }
 
     /// Sends `stop` and waits until it is recorded. Use it while the bot is held up.
     public void stops(String who) throws InterruptedException {
         says(who, "stop");
-        chat.await(found -> found.text().contains("asked to stop"), Await.DEADLINE);
+        awaitNotice(found -> found.text().contains("asked to stop"));
     }
 
     public void tick() {
-        engine.tick();
+        engine().tick();
+    }
+
+    public Progress newestRun() {
+        return Progress.of(journal.entries(journal.runs().getFirst()));
     }
 
     /// What the newest run has on record.
@@ -254,11 +460,11 @@ public final class RehearsalBot implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        engine().close();
     }
 
     private Inventory inventory() {
-        var own = cluster.inventory(List.of("console:ops"));
+        var own = cluster.inventory(rooms);
         return new Inventory(own.name(), own.endpoints(), own.moreHosts(), own.rooms(), pinned, manager);
     }
 }

@@ -2,13 +2,11 @@ package dev.quorate.runbooks.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
@@ -17,13 +15,12 @@ import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.ClusterView;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,15 +89,11 @@ final class RunningWatchTest {
 
     private Engine watchEvery(Duration every) {
         var watched = new Watched(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
-        var engine = new Engine(
-                new Parts(
-                        List.of(watched),
-                        Runbooks.all(),
-                        Policy.standard(),
-                        new Roster(Map.of()),
-                        new MemoryJournal().store(),
-                        clock),
-                new WatchSettings(Map.of(PROD, Set.of()), false, every));
+        var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
+                .clusters(List.of(watched))
+                .onCall()
+                .watch(new WatchSettings(Map.of(PROD, Set.of()), false, every))
+                .build();
         engine.connect(List.of(chat));
         engine.watch().start();
         return engine;

@@ -3,15 +3,10 @@ package dev.quorate.runbooks.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
@@ -22,13 +17,11 @@ import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.watch.Paging;
 import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
-import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.FailingStore;
 import dev.quorate.runbooks.stage.PortInterceptor;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -39,67 +32,67 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A bot with one room, whose watch looks when the test lets time pass.
+/// The test bot with a watch that observes when the test lets time pass.
 final class WatchingBot implements AutoCloseable {
-    private static final String ROOM = "console:ops";
+
     private static final String AGAIN = "I call again";
-    private static final Rule ONE_APPROVAL = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-    private static final Policy POLICY = new Policy(
-            Map.of(Risk.CHANGING, ONE_APPROVAL, Risk.DESTRUCTIVE, ONE_APPROVAL, Risk.DISASTER, ONE_APPROVAL));
 
     /// `hosts` can hold a run up.
     record Site(SimulatedCluster cluster, Gauges etcd, PortInterceptor hosts) {}
 
-    final SettableClock clock = new SettableClock(RehearsalBot.START);
-    final MemoryJournal journal = new MemoryJournal();
-    final ScriptedChat chat = new ScriptedChat("console");
+    final SettableClock clock;
+    final MemoryJournal journal;
+    final ScriptedChat chat;
     final List<Site> sites = new ArrayList<>();
-
-    final FailingStore disk = new FailingStore(journal.store(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
-    private final Store store = new Store(
-            disk, disk, disk, Disk.ENDLESS, Spool.NONE, journal.store().sightings(), disk);
-    final FakePager pager = new FakePager(clock);
-    private final boolean speaks;
-    private Engine engine;
-    private int said;
+    final FailingStore disk;
+    final FakePager pager;
+    private final RehearsalBot bot;
 
     WatchingBot(boolean speaks, String... names) throws InterruptedException {
-        this.speaks = speaks;
+        bot = RehearsalBot.unstarted(names[0], RehearsalBot.START);
+        clock = bot.clock;
+        journal = bot.journal;
+        chat = bot.chat;
+        disk = new FailingStore(journal.store(), Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
+        pager = new FakePager(clock);
         for (var name : names) {
-            var cluster = new SimulatedCluster(new ClusterName(name), 3, clock);
+            var cluster = sites.isEmpty() ? bot.cluster : new SimulatedCluster(new ClusterName(name), 3, clock);
             var hosts = new PortInterceptor(cluster);
             hosts.showLogs();
             sites.add(new Site(cluster, new Gauges(cluster, hosts, clock), hosts));
         }
-        engine = opened();
-        passes(Duration.ofMinutes(1));
-    }
-
-    private Engine opened() {
-        var clusters = sites.stream()
-                .map(site -> new Watched(site.cluster().inventory(List.of(ROOM)), site.etcd(), site.hosts()))
-                .toList();
-        var onCall = clusters.stream()
+        var onCall = Stream.of(names)
                 .filter(_ -> speaks)
-                .collect(Collectors.toMap(cluster -> cluster.inventory().name(), _ -> Set.of("etcd-oncall")));
+                .collect(Collectors.toMap(ClusterName::new, _ -> Set.of("etcd-oncall")));
         var people = new Roster(Map.of(
                 new People.Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
-        var made = new Engine(
-                new Parts(clusters, Runbooks.all(), POLICY, people, store, clock),
-                new WatchSettings(onCall, true, WatchSettings.EVERY),
-                new Paging(
+        bot.entries = own -> sites.stream()
+                .map(site ->
+                        new Watched(site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
+                .toList();
+        bot.configuration
+                .store(new Store(
+                        disk,
+                        disk,
+                        disk,
+                        Disk.ENDLESS,
+                        Spool.NONE,
+                        journal.store().sightings(),
+                        disk))
+                .rule(RehearsalBot.approvals(1))
+                .people(people)
+                .watch(new WatchSettings(onCall, true, WatchSettings.EVERY))
+                .paging(new Paging(
                         List.of(pager),
                         Optional.of(new PageAddress("https://quorate.example.com")),
                         Optional.of(pager)));
-        made.connect(List.of(chat));
-        made.recover();
-        return made;
+        bot.start();
+        passes(Duration.ofMinutes(1));
     }
 
     Site site() {
@@ -111,7 +104,7 @@ final class WatchingBot implements AutoCloseable {
     }
 
     Watch watch() {
-        return engine.watch();
+        return bot.engine().watch();
     }
 
     void restarts() {
@@ -120,16 +113,16 @@ final class WatchingBot implements AutoCloseable {
 
     /// `meanwhile` happens while no bot runs.
     void restartsAfter(Runnable meanwhile) {
-        engine.close();
+        bot.close();
         meanwhile.run();
-        engine = opened();
+        bot.start();
     }
 
     /// Each look comes at the end of its ten seconds.
     void passes(Duration time) throws InterruptedException {
         for (var left = time; left.isPositive(); left = left.minus(WatchSettings.EVERY)) {
             clock.advance(WatchSettings.EVERY);
-            engine.watch().lookOnce();
+            bot.engine().watch().lookOnce();
         }
     }
 
@@ -138,31 +131,20 @@ final class WatchingBot implements AutoCloseable {
     }
 
     Notice reply(String who, String text) throws InterruptedException {
-        var place = says(who, text);
-        Supplier<Optional<Notice>> first = () -> chat.told().stream()
-                .filter(told -> told.place().equals(place))
-                .map(ScriptedChat.Told::notice)
-                .findFirst();
-        chat.await(_ -> first.get().isPresent(), Await.DEADLINE);
-        return first.get().orElseThrow();
-    }
-
-    Place says(String who, String text) {
-        var place = new Place(ROOM, "t" + ++said);
-        engine.handle(new Incoming(new People.Account("unix", who), place, text));
-        return place;
+        return bot.reply(who, text);
     }
 
     /// Says it in a thread, without a mention. Returns once it is dealt with.
     void overhears(String who, String text) {
+        var place = bot.newThread(RehearsalBot.CONSOLE_ROOM);
         var incoming = new Incoming(
                 new People.Account("unix", who),
-                new Place(ROOM, "t" + ++said),
+                place,
                 text,
                 Incoming.Manner.OVERHEARD,
-                Optional.of("msg/" + said));
+                Optional.of("msg/" + place.thread()));
         var before = disk.writes();
-        engine.handle(incoming);
+        bot.engine().handle(incoming);
         Await.until("the message to be kept, begun and done", () -> disk.writes() >= before + 3);
     }
 
@@ -171,12 +153,10 @@ final class WatchingBot implements AutoCloseable {
     }
 
     void runsUntil(String ask, RunState state) throws InterruptedException {
-        var card = ((Notice.CardShown) reply("alice", ask + " because it is time")).card();
-        says("bob", "approve " + card.request().plan().digest().brief());
-        chat.await(
-                notice ->
-                        notice instanceof Notice.RunChanged run && run.run().equals(card.run()) && run.state() == state,
-                Await.DEADLINE);
+        var card = bot.card("alice", ask + " because it is time");
+        bot.says("bob", "approve " + card.request().plan().digest().brief());
+        bot.awaitNotice(notice ->
+                notice instanceof Notice.RunChanged run && run.run().equals(card.run()) && run.state() == state);
     }
 
     List<Notice.Incident> told() {
@@ -218,6 +198,6 @@ final class WatchingBot implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        bot.close();
     }
 }

@@ -1,8 +1,7 @@
-package dev.quorate.core.engine;
+package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
@@ -10,14 +9,13 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
@@ -30,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the looks before a bot resumes its runs. Nothing is posted about an open run until these looks end.
-final class WarmUpTest {
+final class StartupObservationTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
 
     /// Checked in sequence, four silent clusters would exceed the minute within which the bot promises its first
@@ -46,8 +44,7 @@ final class WarmUpTest {
                         cluster))
                 .toList();
         var store = new MemoryJournal().store();
-        try (var engine =
-                new Engine(new Parts(clusters, List.of(), Policy.standard(), new Roster(Map.of()), store, clock))) {
+        try (var engine = RehearsalBot.builder(clock, store).clusters(clusters).build()) {
             assertThat(engine.warmUp()).hasSize(4);
         }
         assertThat(together.isBroken()).isFalse();
@@ -68,8 +65,9 @@ final class WarmUpTest {
                     return new Watched(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
-        try (var engine = new Engine(new Parts(
-                clusters, List.of(), Policy.standard(), new Roster(Map.of()), new MemoryJournal().store(), clock))) {
+        try (var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
+                .clusters(clusters)
+                .build()) {
             assertThat(engine.warmUp()).hasSize(count).allMatch(line -> line.contains(" is healthy"));
         }
     }
