@@ -6,12 +6,10 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.VerifySteps;
@@ -21,20 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Gives the free pages of every voter's database back to its disk.
-public final class Defragment implements Runbook {
-    @Override
-    public String name() {
-        return "defragment";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("defragment cluster");
-    }
-
-    @Override
-    public String summary() {
-        return "shrink the database files, one member at a time";
+public final class Defragment extends BuiltInRunbook {
+    public Defragment() {
+        super("defragment", "defragment cluster", "shrink the database files, one member at a time");
     }
 
     @Override
@@ -73,11 +60,7 @@ public final class Defragment implements Runbook {
                 .orElseGet(() -> {
                     var steps = new ArrayList<>(pauses.steps());
                     var healthy = now.health().quorum().healthy();
-                    steps.add(VerifySteps.that(
-                            now.ask(),
-                            "Verify that " + healthy + " voters are healthy",
-                            new ClusterCheck.HealthyVoters(healthy),
-                            60));
+                    steps.add(VerifySteps.votersHealthy(now.ask(), healthy, 60));
                     var remarks = new ArrayList<>(pauses.remarks());
                     if (voters.size() > 1) {
                         remarks.addAll(pauses.leftOut());

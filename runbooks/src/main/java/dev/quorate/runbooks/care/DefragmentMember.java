@@ -5,30 +5,17 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Set;
 
 /// Gives the free pages of one voter's database back to its disk.
-public final class DefragmentMember implements Runbook {
-    @Override
-    public String name() {
-        return "defragment-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("defragment member X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "shrink the database file of one member";
+public final class DefragmentMember extends BuiltInRunbook {
+    public DefragmentMember() {
+        super("defragment-member", "defragment member X:MEMBER", "shrink the database file of one member");
     }
 
     @Override
@@ -43,10 +30,7 @@ public final class DefragmentMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Pauses.planned(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) -> planFor(now, member);
-        });
+        return Pauses.planned(ask, seen, now -> now.planForTarget(DefragmentMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {

@@ -3,27 +3,15 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.Set;
 
 /// Makes room below the quota: compacts, defragments, disarms NOSPACE, and proves that with a write. Unlike
 /// `defragment cluster` it does not wait for a member that is down, because writes may be refused meanwhile.
-public final class FreeSpace implements Runbook {
-    @Override
-    public String name() {
-        return "free-space";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("free space");
-    }
-
-    @Override
-    public String summary() {
-        return "compact, defragment and disarm the alarm NOSPACE";
+public final class FreeSpace extends BuiltInRunbook {
+    public FreeSpace() {
+        super("free-space", "free space", "compact, defragment and disarm the alarm NOSPACE");
     }
 
     @Override

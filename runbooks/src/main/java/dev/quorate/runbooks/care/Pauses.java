@@ -188,7 +188,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
             var member = one.of().member();
             var heir = heir(member);
             if (now.leads(member) && heir.isPresent()) {
-                steps.add(handOver(member, heir.get()));
+                steps.add(now.handOverLead(member, heir.get(), new ClusterCheck.LedByAnother(member.id())));
             }
             steps.add(new Step(
                     "Defragment " + member.where(),
@@ -218,18 +218,6 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                                 other.peerUrls().getFirst())
                         .isEmpty())
                 .min(Comparator.comparingInt(order::indexOf));
-    }
-
-    private Step handOver(Member leader, Member heir) {
-        return new Step(
-                "Move leadership from " + leader.where() + " to " + heir.where(),
-                Risk.CHANGING,
-                heir.where(),
-                new ClusterCheck.HealthyVoters(now.health().quorum().healthy()),
-                new Action.MoveLeader(leader.id(), heir.id()),
-                new ClusterCheck.LedByAnother(leader.id()),
-                new Undo.NotNeeded(),
-                30);
     }
 
     List<String> remarks() {

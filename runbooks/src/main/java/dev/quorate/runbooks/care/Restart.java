@@ -69,7 +69,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                 .flatMap(HostExam::nextStart)
                 .map(StartTrial::untried)
                 .orElse(List.of()));
-        if (place.host().facts().etcdVersion().isEmpty()) {
+        if (place.facts().etcdVersion().isEmpty()) {
             doubts.add("I cannot read which etcd is installed on " + at + ". The restart may change its version.");
         }
         return doubts;
@@ -94,8 +94,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                 30);
         return List.of(
                 stop,
-                HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
-                        .forGood(),
+                HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
                 ends
                         ? start(now, member, place)
                                 .finishingUpgrade(step().orElseThrow().to())
@@ -109,19 +108,13 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
 
     static Step start(PlanContext now, Member member, EtcdHost place) {
         var at = place.address();
-        var unit = place.unit().name();
         var url = member.peerUrls().getFirst();
-        return new Step(
-                "Start " + unit + " on " + at,
-                Risk.CHANGING,
-                at.value(),
-                new HostCheck.HoldsLog(
-                        at,
-                        place.data(),
-                        new HostView.WalIdentity(member.id(), now.health().id())),
-                new Action.Start(at, unit, url),
-                new ClusterCheck.Answers(at, unit, url),
-                new Undo.NotNeeded(),
-                place.unit().isPod() ? POD_START_SECONDS : START_SECONDS);
+        var holdsLog = new HostCheck.HoldsLog(
+                at,
+                place.data(),
+                new HostView.WalIdentity(member.id(), now.health().id()));
+        var answers = new ClusterCheck.Answers(at, place.unit().name(), url);
+        var waitSeconds = place.unit().isPod() ? POD_START_SECONDS : START_SECONDS;
+        return HostSteps.startEtcd(place, url, Risk.CHANGING, holdsLog, answers, waitSeconds);
     }
 }

@@ -11,13 +11,11 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -35,20 +33,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
-public final class RestartMember implements Runbook {
-    @Override
-    public String name() {
-        return "restart-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("restart member X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "start or restart etcd on one member, with its data";
+public final class RestartMember extends BuiltInRunbook {
+    public RestartMember() {
+        super("restart-member", "restart member X:MEMBER", "start or restart etcd on one member, with its data");
     }
 
     @Override
@@ -58,10 +45,7 @@ public final class RestartMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) -> planFor(now, member);
-        });
+        return Plans.withQuorum(ask, seen, now -> now.planForTarget(RestartMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {
@@ -74,15 +58,12 @@ public final class RestartMember implements Runbook {
                         .map(objection -> Restart.whileOneIsDown(now, refusals, objection.why(), objection.remedy())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.at(
-                        url.address(),
-                        now.seen(),
-                        refusals,
-                        place -> Leftovers.orElse(now, place.address(), () -> planOn(now, member, place, refusals))));
+                .orElseGet(() -> Leftovers.planOnCleanHost(
+                        now, url.address(), refusals, place -> planOn(now, member, place, refusals)));
     }
 
     private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
-        var guards = new HostGuards(refusals, now.seen(), place);
+
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
@@ -94,9 +75,7 @@ public final class RestartMember implements Runbook {
         }
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
-                .or(guards::unit)
-                .or(guards::directory)
-                .or(() -> guards.logOf(member.id(), now.health().id()))
+                .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> remembers(place)
                         ? now.planWithoutComparison(
@@ -144,9 +123,7 @@ public final class RestartMember implements Runbook {
 
     /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.
     private static boolean remembers(EtcdHost place) {
-        return place.host()
-                .facts()
-                .data()
+        return place.observedData()
                 .filter(data -> data.wal().isPresent()
                         && !data.damaged()
                         && !DataGuards.isCopy(data)
@@ -160,9 +137,8 @@ public final class RestartMember implements Runbook {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.add(HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
-        steps.add(HostSteps.unmaskUnchanged(
-                        place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING)
-                .forGood());
+        steps.add(HostSteps.unmaskForGood(
+                place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING));
         steps.add(Restart.start(now, member, place));
         return steps;
     }

@@ -4,20 +4,17 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -32,20 +29,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Restarts all members, one at a time and the leader last. With another etcd installed, that is the upgrade.
-public final class RestartMembers implements Runbook {
-    @Override
-    public String name() {
-        return "restart-members";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("restart members");
-    }
-
-    @Override
-    public String summary() {
-        return "restart or upgrade one member at a time, the leader last";
+public final class RestartMembers extends BuiltInRunbook {
+    public RestartMembers() {
+        super("restart-members", "restart members", "restart or upgrade one member at a time, the leader last");
     }
 
     @Override
@@ -77,11 +63,10 @@ public final class RestartMembers implements Runbook {
                         down.where() + " is down. I restart all members only while all are healthy.",
                         Remedy.byHand("Bring it back first. To see why it is down, ask "
                                 + BotCommand.diagnose(down.address()) + ".")))
-                .or(() -> Guard.objection(
-                                new Change.Stop(first.id()),
-                                now.health(),
-                                first.peerUrls().getFirst())
-                        .map(objection -> refusals.no(objection.why(), objection.remedy())))
+                .or(() -> refusals.checkChange(
+                        new Change.Stop(first.id()),
+                        now.health(),
+                        first.peerUrls().getFirst()))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(order)));
     }
 
@@ -92,27 +77,19 @@ public final class RestartMembers implements Runbook {
             return upgrade.uneven(refusals).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, ready, upgrade));
         }
         var member = order.get(ready.size());
-        var host = member.peerUrls().getFirst().address();
+        var host = member.address();
         if (ready.stream().anyMatch(other -> other.place().address().equals(host))) {
             return refusals.no(
                     "Several members run on " + host + ", and I support one etcd per host.",
                     "Restart them by hand, one at a time and the leader last.");
         }
-        return EtcdHost.at(
-                host,
-                now.seen(),
-                refusals,
-                place -> Leftovers.orElse(now, host, () -> {
-                    var restart = new Restart(now, member, place);
-                    return restart.refusal(refusals)
-                            .<Planned>map(refusal -> refusal)
-                            .orElseGet(() -> planFor(
-                                    now,
-                                    order,
-                                    Stream.concat(ready.stream(), Stream.of(restart))
-                                            .toList(),
-                                    refusals));
-                }));
+        return Leftovers.planOnCleanHost(now, host, refusals, place -> {
+            var restart = new Restart(now, member, place);
+            var more = Stream.concat(ready.stream(), Stream.of(restart)).toList();
+            return restart.refusal(refusals)
+                    .<Planned>map(refusal -> refusal)
+                    .orElseGet(() -> planFor(now, order, more, refusals));
+        });
     }
 
     private static Plan plan(PlanContext now, List<Restart> restarts, Upgrade upgrade) {

@@ -2,27 +2,15 @@ package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.Plans;
 import java.util.List;
 
 /// Saves a snapshot. It holds every secret of the cluster, so it takes two people like any other plan.
-public final class SaveBackup implements Runbook {
-    @Override
-    public String name() {
-        return "save-snapshot";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("save snapshot");
-    }
-
-    @Override
-    public String summary() {
-        return "save a verified snapshot on my own machine";
+public final class SaveBackup extends BuiltInRunbook {
+    public SaveBackup() {
+        super("save-snapshot", "save snapshot", "save a verified snapshot on my own machine");
     }
 
     @Override

@@ -6,31 +6,18 @@ import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CureCheck;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Gives the data back to the user that the unit runs as, as after a copy or a start by root, and starts the member.
-public final class FixOwner implements Runbook {
-
-    @Override
-    public String name() {
-        return "fix-owner";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("fix owner on X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "give a member's data back to etcd's user, and start etcd";
+public final class FixOwner extends BuiltInRunbook {
+    public FixOwner() {
+        super("fix-owner", "fix owner on X:MEMBER", "give a member's data back to etcd's user, and start etcd");
     }
 
     @Override

@@ -11,15 +11,14 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
@@ -32,21 +31,9 @@ import java.util.stream.Collectors;
 
 /// Corrects a member's peer URL in the member list to the one that its unit advertises and listens on. etcd reads that
 /// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme changes.
-public final class FixPeerUrl implements Runbook {
-
-    @Override
-    public String name() {
-        return "fix-peer-url";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("fix peer url of X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "put a member's own peer URL into the member list";
+public final class FixPeerUrl extends BuiltInRunbook {
+    public FixPeerUrl() {
+        super("fix-peer-url", "fix peer url of X:MEMBER", "put a member's own peer URL into the member list");
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
@@ -192,7 +191,7 @@ record HostRepair(
                 .or(() -> hidden().or(guards::unit)
                         .or(guards::directory)
                         .or(() -> guards.serves(seen.endpoints()))
-                        .or(this::parked))
+                        .or(guards::checkManifest))
                 .orElseGet(() -> plan.apply(this));
     }
 
@@ -213,25 +212,12 @@ record HostRepair(
                         Remedy.diagnose().withCaution("Stop nothing.")));
     }
 
-    private Optional<Refusal> parked() {
-        return Optional.of(place.unit())
-                .filter(unit -> unit.isPod() && !unit.startsAtBoot())
-                .map(_ -> refusals.no(
-                        "The manifest of etcd on " + at() + " is outside kubelet's folder.",
-                        Remedy.beforeAskingAgain("On " + at() + ": `systemctl stop kubelet`, then `mv -n "
-                                + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing.")));
-    }
-
     Address at() {
         return place.address();
     }
 
     private boolean isStray() {
         return seen.health() instanceof ClusterHealth.Blind;
-    }
-
-    HostView.Facts facts() {
-        return place.host().facts();
     }
 
     /// Whether its etcd serves clients as a member of this cluster.
@@ -245,12 +231,12 @@ record HostRepair(
         var user = place.unit().user();
         return user.matches("|root|\\d+") || place.unit().container().isPresent()
                 ? new TreeSet<>()
-                : facts().ownersBesides(user);
+                : place.facts().ownersBesides(user);
     }
 
     /// Refuses while the data that would be compared is not the data on the member's disk.
     Optional<Refusal> unmounted() {
-        return facts().symptoms().absentMounts().stream()
+        return place.facts().symptoms().absentMounts().stream()
                 .findFirst()
                 .map(mount -> refusals.no(
                         "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
@@ -282,8 +268,7 @@ record HostRepair(
     }
 
     Step release() {
-        return HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
-                .forGood();
+        return HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING);
     }
 
     /// The last steps for a held host.
@@ -295,16 +280,7 @@ record HostRepair(
     }
 
     Step start() {
-        var unit = place.unit().name();
-        return new Step(
-                "Start " + unit + " on " + at(),
-                Risk.CHANGING,
-                at().value(),
-                safeToStart(),
-                new Action.Start(at(), unit, peerUrl),
-                started(),
-                new Undo.NotNeeded(),
-                120);
+        return HostSteps.startEtcd(place, peerUrl, Risk.CHANGING, safeToStart(), started(), 120);
     }
 
     private Check safeToStart() {

@@ -11,11 +11,10 @@ import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CureCheck;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,21 +22,9 @@ import java.util.TreeMap;
 
 /// Mounts the data disk as the host itself has it configured, and starts the member from it. What is on the disk is
 /// only known after the mount, so the run compares it then.
-public final class MountDisk implements Runbook {
-
-    @Override
-    public String name() {
-        return "mount-disk";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("mount disk on X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "mount a member's data disk, and start etcd";
+public final class MountDisk extends BuiltInRunbook {
+    public MountDisk() {
+        super("mount-disk", "mount disk on X:MEMBER", "mount a member's data disk, and start etcd");
     }
 
     @Override
@@ -58,7 +45,7 @@ public final class MountDisk implements Runbook {
     /// An outer mount would hide an inner one, so it comes first.
     private static List<Symptoms.AbsentMount> mounts(HostRepair host) {
         var byDirectory = new TreeMap<String, Symptoms.AbsentMount>();
-        host.facts().symptoms().absentMounts().forEach(mount -> byDirectory.put(mount.directory(), mount));
+        host.place().facts().symptoms().absentMounts().forEach(mount -> byDirectory.put(mount.directory(), mount));
         return List.copyOf(byDirectory.values());
     }
 
@@ -102,8 +89,8 @@ public final class MountDisk implements Runbook {
     private static Optional<Refusal> usedFolder(HostRepair host) {
         var at = host.at();
         var mount = mounts(host).getFirst();
-        var hasKeys = host.facts()
-                        .data()
+        var hasKeys = host.place()
+                        .observedData()
                         .flatMap(HostView.DataDirectory::database)
                         .filter(stored -> stored.revision() > 1)
                         .isPresent()

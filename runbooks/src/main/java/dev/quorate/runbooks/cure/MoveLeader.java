@@ -5,21 +5,14 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Risk;
-import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Target;
-import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -27,21 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Hands the leadership to a chosen voter, as when the leader has a slow disk or its host is due for maintenance.
-public final class MoveLeader implements Runbook {
-
-    @Override
-    public String name() {
-        return "move-leader";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("move leader to X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "make this member the leader";
+public final class MoveLeader extends BuiltInRunbook {
+    public MoveLeader() {
+        super("move-leader", "move leader to X:MEMBER", "make this member the leader");
     }
 
     @Override
@@ -52,11 +33,11 @@ public final class MoveLeader implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) ->
-                refusal(now, member).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, member));
-        });
+        return Plans.withQuorum(ask, seen, now -> now.planForTarget(MoveLeader::planFor));
+    }
+
+    private static Planned planFor(PlanContext now, Member next) {
+        return refusal(now, next).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, next));
     }
 
     private static Optional<Refusal> refusal(PlanContext now, Member next) {
@@ -82,11 +63,10 @@ public final class MoveLeader implements Runbook {
             return Optional.of(
                     refusals.no("Only the leader can hand over, and it does not answer me.", Remedy.diagnose()));
         }
-        return Guard.objection(
+        return refusals.checkChange(
                         new Change.MoveLeader(now.health().leader(), next.id()),
                         now.health(),
                         next.peerUrls().getFirst())
-                .map(objection -> refusals.no(objection.why(), objection.remedy()))
                 .or(() -> otherData(now, next)
                         .map(different -> refusals.no(
                                 "The members hold different data: " + different.words() + ".", different.remedy())));
@@ -102,15 +82,7 @@ public final class MoveLeader implements Runbook {
 
     private static Plan plan(PlanContext now, Member next) {
         var leader = now.health().member(now.health().leader()).orElseThrow();
-        var move = new Step(
-                "Move leadership from " + leader.where() + " to " + next.where(),
-                Risk.CHANGING,
-                next.where(),
-                new ClusterCheck.HealthyVoters(now.health().healthyVoters().size()),
-                new Action.MoveLeader(leader.id(), next.id()),
-                new ClusterCheck.Leads(next.id()),
-                new Undo.NotNeeded(),
-                30);
+        var move = now.handOverLead(leader, next, new ClusterCheck.Leads(next.id()));
         return now.planWithoutComparison(
                 "move leader to " + next.where() + " in " + now.ask().cluster(),
                 List.of(),

@@ -5,32 +5,19 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Starts a member that is stopped, or that systemd has given up. Unlike `restart member` it stops no running member,
 /// so it also works without a quorum.
-public final class StartMember implements Runbook {
-
-    @Override
-    public String name() {
-        return "start-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("start member X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "start a stopped member, also without a quorum";
+public final class StartMember extends BuiltInRunbook {
+    public StartMember() {
+        super("start-member", "start member X:MEMBER", "start a stopped member, also without a quorum");
     }
 
     @Override

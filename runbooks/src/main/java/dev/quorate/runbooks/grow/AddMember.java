@@ -3,10 +3,9 @@ package dev.quorate.runbooks.grow;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoiningHost;
 import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
@@ -18,20 +17,12 @@ import java.util.Optional;
 /// Makes a voter of a host that was never a member: its unit is installed and configured and has no data.
 /// Source: etcd's
 /// runtime reconfiguration.
-public final class AddMember implements Runbook {
-    @Override
-    public String name() {
-        return "add-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("add member NAME:NAME at ADDRESS:ADDRESS");
-    }
-
-    @Override
-    public String summary() {
-        return "add a new host as a learner, then promote it to voter";
+public final class AddMember extends BuiltInRunbook {
+    public AddMember() {
+        super(
+                "add-member",
+                "add member NAME:NAME at ADDRESS:ADDRESS",
+                "add a new host as a learner, then promote it to voter");
     }
 
     @Override

@@ -5,9 +5,8 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.Joining;
 import dev.quorate.runbooks.steps.JoiningHost;
 import dev.quorate.runbooks.steps.JoiningInTurn;
@@ -23,20 +22,9 @@ import java.util.stream.Collectors;
 
 /// Makes voters of several hosts in one plan, one at a time. Each gets the name from its own settings, or its address
 /// if that name is taken.
-public final class AddMembers implements Runbook {
-    @Override
-    public String name() {
-        return "add-members";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("add members X:MEMBERS");
-    }
-
-    @Override
-    public String summary() {
-        return "add several hosts, one at a time";
+public final class AddMembers extends BuiltInRunbook {
+    public AddMembers() {
+        super("add-members", "add members X:MEMBERS", "add several hosts, one at a time");
     }
 
     @Override

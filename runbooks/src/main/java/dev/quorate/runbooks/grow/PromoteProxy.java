@@ -5,9 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.JoiningHost;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
@@ -18,20 +17,9 @@ import java.util.Optional;
 /// Makes a voter of a host that found its discovery token full and became a proxy. Source: `Change etcd cluster size`
 /// on CoreOS Container Linux. The proxy is stopped before its data is set aside, because a restart policy would cause
 /// a crash loop. It joins as a learner, which that document does not cover.
-public final class PromoteProxy implements Runbook {
-    @Override
-    public String name() {
-        return "promote-proxy";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("promote proxy ADDRESS:ADDRESS");
-    }
-
-    @Override
-    public String summary() {
-        return "turn a proxy into a voter";
+public final class PromoteProxy extends BuiltInRunbook {
+    public PromoteProxy() {
+        super("promote-proxy", "promote proxy ADDRESS:ADDRESS", "turn a proxy into a voter");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.move;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -13,13 +12,11 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -40,20 +37,12 @@ import java.util.Set;
 
 /// Moves a healthy voter to another host without ever lowering the failure tolerance. The new member joins as a
 /// learner and is promoted, leadership is moved if necessary, and the old member is removed last.
-public final class MoveMember implements Runbook {
-    @Override
-    public String name() {
-        return "move-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("move member X:MEMBER to ADDRESS:ADDRESS");
-    }
-
-    @Override
-    public String summary() {
-        return "move a healthy voter; the new host joins first";
+public final class MoveMember extends BuiltInRunbook {
+    public MoveMember() {
+        super(
+                "move-member",
+                "move member X:MEMBER to ADDRESS:ADDRESS",
+                "move a healthy voter; the new host joins first");
     }
 
     /// The old member is healthy, but its data may still differ from that of the others.
@@ -64,13 +53,11 @@ public final class MoveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) -> planFor(now, member, ask.address("ADDRESS"));
-        });
+        return Plans.withQuorum(ask, seen, now -> now.planForTarget(MoveMember::planFor));
     }
 
-    private static Planned planFor(PlanContext now, Member old, Address address) {
+    private static Planned planFor(PlanContext now, Member old) {
+        var address = now.ask().address("ADDRESS");
         if (old.isAt(address)) {
             return toItsOwnHost(now, old);
         }
@@ -106,20 +93,16 @@ public final class MoveMember implements Runbook {
         if (hands.isPresent()) {
             return hands.get().move(old, address);
         }
-        return EtcdHost.at(old.peerUrls().getFirst().address(), now.seen(), refusals, place -> {
-            var guards = new HostGuards(refusals, now.seen(), place);
-            return Leftovers.orElse(
-                    now,
-                    place.address(),
-                    () -> new DataGuards(refusals, now)
-                            .unlike(old)
-                            .or(guards::unit)
-                            .or(guards::directory)
-                            .or(() -> guards.logOf(old.id(), now.health().id()))
-                            .<Planned>map(refusal -> refusal)
-                            .orElseGet(() -> new JoiningHost(now, refusals, address)
-                                    .joining(Optional.empty(), joining -> plan(now, old, place, joining))));
-        });
+        return Leftovers.planOnCleanHost(
+                now,
+                old.address(),
+                refusals,
+                place -> new DataGuards(refusals, now)
+                        .unlike(old)
+                        .or(() -> new HostGuards(refusals, now.seen(), place).checkMember(old, now.health()))
+                        .<Planned>map(refusal -> refusal)
+                        .orElseGet(() -> new JoiningHost(now, refusals, address)
+                                .joining(Optional.empty(), joining -> plan(now, old, place, joining))));
     }
 
     /// Every name and address of a host stands for that host, also one that it has only just got.

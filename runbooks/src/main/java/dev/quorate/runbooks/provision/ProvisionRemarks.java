@@ -14,8 +14,12 @@ import java.util.stream.Stream;
 record ProvisionRemarks(
         ClusterState seen, NewHost host, Optional<Member> own, List<Port> clientPorts, List<Port> peerPorts) {
     List<String> list() {
-        return Stream.of(List.of(addFirst(), untilTheList(), firstStartOnly()), tls())
-                .flatMap(List::stream)
+        var validity = "These files match the member list at " + seen.at().truncatedTo(ChronoUnit.SECONDS)
+                + ". If a member is added or removed, render them again.";
+        var firstStart =
+                "initial_cluster and its state only apply to the first start with an empty data directory. Once it"
+                        + " holds a write-ahead log (WAL), etcd ignores them.";
+        return Stream.concat(Stream.of(addFirst(), validity, firstStart), tls().stream())
                 .toList();
     }
 
@@ -26,16 +30,6 @@ record ProvisionRemarks(
                         + BotCommand.add(host.name(), host.address()) + " in a room of "
                         + seen.name() + ", which starts it as a learner. If etcd starts earlier, it exits with"
                         + " `member count is unequal`.");
-    }
-
-    private String untilTheList() {
-        return "These files match the member list at " + seen.at().truncatedTo(ChronoUnit.SECONDS)
-                + ". If a member is added or removed, render them again.";
-    }
-
-    private String firstStartOnly() {
-        return "initial_cluster and its state only apply to the first start with an empty data directory. Once it"
-                + " holds a write-ahead log (WAL), etcd ignores them.";
     }
 
     private List<String> tls() {

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.provision;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -21,13 +22,11 @@ public final class Provisioning {
     private final ClusterState seen;
     private final ClusterHealth.Clear health;
     private final NewHost host;
-    private final ProvisionRefusals refusals;
 
     private Provisioning(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
         this.seen = seen;
         this.health = health;
         this.host = host;
-        this.refusals = new ProvisionRefusals(seen.name(), host);
     }
 
     /// A rendering, or why there is none.
@@ -42,89 +41,120 @@ public final class Provisioning {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
-                new Unfit(new ProvisionRefusals(seen.name(), host).otherCluster(clear.id(), pinned.get()));
+                refuse(
+                        host,
+                        "The endpoints of " + seen.name() + " answer as cluster " + clear.id()
+                                + ", and the configuration pins " + pinned.get() + ".",
+                        "Correct the endpoints, or cluster-id if the cluster was rebuilt.");
             case ClusterHealth.Clear clear -> new Provisioning(seen, clear, host).answer();
             case ClusterHealth.NoQuorum(var findings) ->
-                new Unfit(new ProvisionRefusals(seen.name(), host).noQuorum(findings));
-            case ClusterHealth.Blind(var reasons) -> new Unfit(new ProvisionRefusals(seen.name(), host).blind(reasons));
+                refuse(
+                        host,
+                        "No endpoint can read from a quorum, so I cannot get the member list: "
+                                + String.join("; ", findings) + ".",
+                        "Bring back a majority first, then render again.");
+            case ClusterHealth.Blind(var reasons) ->
+                refuse(
+                        host,
+                        "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
+                        "Run `quorate check` and fix what it finds. Then render again.");
         };
     }
 
     private Answer answer() {
-        return objection().<Answer>map(Unfit::new).orElseGet(() -> new Fit(Rendering.of(section(), remarks())));
+        return addressTaken()
+                .or(this::nameTaken)
+                .or(() -> refuseWithoutCommonPort(
+                        "peer", health.members().stream().map(Member::peerUrls).toList()))
+                .or(() -> refuseWithoutCommonPort("client", clientUrls()))
+                .or(this::unknownVersion)
+                .orElseGet(() -> new Fit(Rendering.of(section(), remarks())));
     }
 
-    private Optional<Refusal> objection() {
-        return Stream.of(addressTaken(), nameTaken(), unequalPeers(), unequalClients(), unknownVersion())
-                .flatMap(Optional::stream)
-                .findFirst();
+    private static Answer refuse(NewHost host, String why, String instead) {
+        return new Unfit(
+                new Refusal("I rendered nothing for " + host.name() + " at " + host.address() + ".", why, instead));
     }
 
-    private Optional<Refusal> addressTaken() {
+    private Optional<Answer> addressTaken() {
         return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && member.started())
                 .findFirst()
-                .map(refusals::addressTaken);
+                .map(member -> refuse(
+                        host,
+                        host.address() + " is member " + member.id() + " (" + member.name() + ") of " + seen.name()
+                                + " already.",
+                        "Give the new host's address. To bring this member back on its host, say "
+                                + BotCommand.replace(host.address()) + " in a room of " + seen.name() + "."));
     }
 
-    private Optional<Refusal> nameTaken() {
+    private Optional<Answer> nameTaken() {
         return others().stream()
                 .filter(member ->
                         member.name().equals(host.name()) || member.id().hex().equals(host.name()))
                 .findFirst()
-                .map(refusals::nameTaken);
+                .map(member -> refuse(
+                        host,
+                        "A member of " + seen.name() + " is called " + host.name() + " already: " + member.id() + " at "
+                                + member.where() + ".",
+                        "Choose another name."));
     }
 
-    private Optional<Refusal> unequalPeers() {
-        return peerPorts().isEmpty()
-                ? Optional.of(refusals.unequal("peer", all().stream().map(Member::peerUrls)))
+    private Optional<Answer> refuseWithoutCommonPort(String kind, List<List<Url>> urls) {
+        return Optional.of(urls)
+                .filter(_ -> Port.shared(urls).isEmpty())
+                .map(_ -> refuse(
+                        host,
+                        "The members' " + kind
+                                + " URLs have no scheme and port in common, so I cannot tell those of a new one: "
+                                + urls.stream()
+                                        .flatMap(List::stream)
+                                        .map(Url::toString)
+                                        .collect(Collectors.joining(", "))
+                                + ".",
+                        "Write this host's files by hand, with another member's as the model. Then check them with"
+                                + " `quorate check --config FILE FILES`."));
+    }
+
+    private Optional<Answer> unknownVersion() {
+        return version().isEmpty()
+                ? Optional.of(refuse(
+                        host,
+                        "No member is healthy, so I cannot tell which version of etcd a new one must run.",
+                        "Ask `health` in a room of " + seen.name() + " and repair a member first."))
                 : Optional.empty();
     }
 
-    private Optional<Refusal> unequalClients() {
-        return clientPorts().isEmpty()
-                ? Optional.of(refusals.unequal("client", started().stream().map(Member::clientUrls)))
-                : Optional.empty();
-    }
-
-    private Optional<Refusal> unknownVersion() {
-        return version().isEmpty() ? Optional.of(refusals.noHealthyMember()) : Optional.empty();
-    }
-
-    private List<Member> all() {
-        return health.members();
-    }
-
-    private List<Member> started() {
-        return all().stream().filter(Member::started).toList();
+    private List<List<Url>> clientUrls() {
+        return health.members().stream()
+                .filter(Member::started)
+                .map(Member::clientUrls)
+                .toList();
     }
 
     private Optional<Member> own() {
-        return all().stream()
+        return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && !member.started())
                 .findFirst();
     }
 
     private List<Member> others() {
-        return all().stream()
+        return health.members().stream()
                 .filter(member -> own().filter(member::equals).isEmpty())
                 .toList();
     }
 
     private List<Port> peerPorts() {
-        return Port.shared(all().stream().map(Member::peerUrls).toList());
+        return Port.shared(health.members().stream().map(Member::peerUrls).toList());
     }
 
     private List<Port> clientPorts() {
-        return Port.shared(started().stream().map(Member::clientUrls).toList());
+        return Port.shared(clientUrls());
     }
 
     /// Returns the oldest version, so that a new member does not bring in a newer one as a side effect.
     private Optional<Version> version() {
-        return health.health().values().stream()
-                .filter(ClusterHealth.Healthy.class::isInstance)
-                .map(health -> ((ClusterHealth.Healthy) health).version())
-                .min(Version::compareTo);
+        return health.versions().stream().min(Version::compareTo);
     }
 
     private EtcdSection section() {

@@ -23,11 +23,9 @@ import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The recovery from a removed member, or from a learner whose log is damaged. etcd does not start alone from either,
@@ -48,7 +46,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
     }
 
     private Optional<Refusal> unread() {
-        var unit = chosen.place().unit();
+        var unit = chosen.unit();
         return revision() > 0
                 ? Optional.empty()
                 : Optional.of(refusals.no(
@@ -68,24 +66,24 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                         .findFirst()
                         .map(voter -> refusals.no(
                                 role() + ", so only its database can be used. That lacks " + log.words()
-                                        + ". The member on " + voter.place().address()
+                                        + ". The member on " + voter.address()
                                         + " has them, and would keep them.",
-                                Remedy.ask(BotCommand.recover(voter.place().address())
-                                        .losing(lost())))));
+                                Remedy.ask(BotCommand.recover(voter.address()).losing(cluster.unreachedAddresses())))));
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.
     private NewCluster.Source source() {
-        var facts = chosen.place().host().facts();
+        var facts = chosen.place().facts();
         return new NewCluster.Source(
                 "database",
-                Action.RestoreData.databaseAside(Stamp.suffix(cluster.seen())),
+                Action.RestoreData.databaseAside(cluster.fileSuffix()),
                 facts.data()
                         .flatMap(HostView.DataDirectory::times)
                         .map(DataTimes::written)
                         .orElse(cluster.seen().at()),
                 revision(),
                 HostGuards.databaseBytes(facts.memberBytes()),
+                true,
                 true);
     }
 
@@ -94,8 +92,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
         var steps = new ArrayList<Step>();
         stopping.forEach(step -> steps.addAll(disablingEach(step)));
         // The chosen data goes last, so that it comes back first.
-        all.reversed()
-                .forEach(place -> steps.add(HostSteps.setAside(place, Stamp.suffix(cluster.seen()), Risk.DISASTER)));
+        all.reversed().forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         steps.addAll(anew.start(genesis));
         others().forEach(place -> MemberRemoval.release(place).ifPresent(steps::add));
         steps.addAll(anew.verify(genesis));
@@ -132,15 +129,17 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
         remarks.addAll(loss());
         remarks.add(role() + ", which etcd cannot start alone. I restore its database as a new cluster of"
                 + " one. Data of the v2 API is not restored.");
-        remarks.add("Survivors, most data first: "
-                + cluster.survivors().stream().map(Survivor::line).collect(Collectors.joining("; ")) + ".");
+        remarks.add(cluster.describeSurvivors(Survivor::line));
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
         StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
         remarks.addAll(anew.remarks(genesis));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
-        lost().forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
-                + " network, it may still serve, and this plan discards the writes that only it has. It must never"
-                + " start with its old data again."));
+        cluster.unreachedAddresses()
+                .forEach(host -> remarks.add("WARNING: You named " + host + " as lost. If it is only cut off by the"
+                        + " network, it may still serve, and this"
+                        + " plan discards the writes that only it"
+                        + " has. It must never start with its old"
+                        + " data again."));
         cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit. I could not compare its data."));
         remarks.addAll(anew.bootWarnings());
         remarks.add(
@@ -176,25 +175,19 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                                         + ", which will be lost too. The log is moved aside, not deleted.")))
                 .orElseGet(() -> Remarks.ofTexts(List.of(
                         kept + " Writes that are only in its log will be lost too. I cannot count them, because "
-                                + (chosen.place().unit().running() ? "etcd runs there." : "I cannot read that log."))));
+                                + (chosen.unit().running() ? "etcd runs there." : "I cannot read that log."))));
     }
 
     private long revision() {
         return chosen.extent().map(DataExtent::revision).orElse(0L);
     }
 
-    private List<Address> lost() {
-        return cluster.unreached().stream().map(HostView.Unreached::address).toList();
-    }
-
     private List<EtcdHost> others() {
-        return cluster.places().stream()
-                .filter(place -> !place.address().equals(at()))
-                .toList();
+        return cluster.hostsBesides(chosen);
     }
 
     private Address at() {
-        return chosen.place().address();
+        return chosen.address();
     }
 
     private String role() {

@@ -100,10 +100,9 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
     }
 
     /// Stops all hosts, and backs up the other sides. Those go first, each leader after its followers, and `chosen`
-    /// last.
-    /// So it has every write that its side has acknowledged. `disabled` must not start at a boot.
+    /// last. So it has every write that its side has acknowledged. `disabled` must not start at a boot.
     List<Step> stopping(Ask ask, Survivor chosen, List<EtcdHost> disabled) {
-        var at = chosen.place().address();
+        var at = chosen.address();
         var steps = new ArrayList<Step>();
         cluster.places().stream()
                 .sorted(Comparator.comparing((EtcdHost place) -> place.address().equals(at))
@@ -156,9 +155,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
     }
 
     private Optional<Survivor> on(Address host) {
-        return cluster.holders().stream()
-                .filter(one -> one.place().address().equals(host))
-                .findFirst();
+        return Survivor.findAt(host, cluster.holders());
     }
 
     private boolean answers(EtcdHost place) {

@@ -3,7 +3,6 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
@@ -20,7 +19,6 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.Overrides;
 import dev.quorate.runbooks.steps.PodSteps;
-import dev.quorate.runbooks.steps.Stamp;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,17 +32,11 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
     /// most joiners then wait 7 s for the answer to their first request, which the snapshot has swallowed. etcd 2
     /// starts from a backup. A container is restarted anyway, because it keeps its flags.
     static boolean needsSnapshot(LostCluster cluster, Survivor chosen) {
-        var isReproducible = chosen.place()
-                .host()
-                .facts()
-                .data()
-                .flatMap(HostView.DataDirectory::database)
-                .filter(DatabaseEnd::reproducible)
-                .isPresent();
+        var isReproducible = chosen.database().filter(DatabaseEnd::reproducible).isPresent();
         return cluster.generation() == Generation.V3
                 && (!isReproducible
                         || chosen.isLearner(cluster.seen())
-                        || chosen.place().unit().container().isPresent());
+                        || chosen.unit().container().isPresent());
     }
 
     /// If so, the step that commits the log verifies again that no snapshot is needed.
@@ -131,7 +123,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 words,
                 List.of(
                         new Action.Fence(at(), unit()),
-                        new Action.SetAside(at(), place().data(), Stamp.suffix(cluster.seen()) + KeptCopies.LONE),
+                        new Action.SetAside(at(), place().data(), cluster.fileSuffix() + KeptCopies.LONE),
                         new Action.PutBack(at(), place().data(), copySuffix())),
                 new HostCheck.NothingAside(at(), place().data(), copySuffix()));
     }
@@ -158,7 +150,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
 
     /// This differs from the suffix of data that is set aside later.
     private String copySuffix() {
-        return Stamp.suffix(cluster.seen()) + "-copy";
+        return cluster.fileSuffix() + "-copy";
     }
 
     private boolean isOld() {

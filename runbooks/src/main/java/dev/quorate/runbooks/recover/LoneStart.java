@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.Obstacles;
@@ -21,14 +22,15 @@ import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.Bootstrap;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.LiftedQuota;
 import dev.quorate.runbooks.steps.Overrides;
 import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.SecondGeneration;
 import dev.quorate.runbooks.steps.Stamp;
 import dev.quorate.runbooks.steps.VerifySteps;
 import dev.quorate.runbooks.steps.VersionHazards;
@@ -63,25 +65,29 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
             return plan(forced, joining).remarking(Joining.remarks(joining));
         }
         var next = left.getFirst();
-        return JoinedMembers.after(cluster, chosen, joining)
-                .overrides(refusals, next)
-                .asPlan(overrides -> {
-                    var more = new ArrayList<>(joining);
-                    more.add(new Joining(
-                            next,
-                            cluster.peerUrl(next),
-                            chosen.log().cluster(),
-                            version(),
-                            overrides,
-                            Stamp.suffix(cluster.seen())));
-                    return joined(forced, left.subList(1, left.size()), more);
-                });
+        return joinOverrides(next, joining).asPlan(overrides -> {
+            var more = new ArrayList<>(joining);
+            more.add(new Joining(
+                    next, cluster.peerUrl(next), chosen.log().cluster(), version(), overrides, cluster.fileSuffix()));
+            return joined(forced, left.subList(1, left.size()), more);
+        });
+    }
+
+    /// The survivor is named by its id, and those that have `joined` by their addresses, because their new ids are not
+    /// known yet. Joining compares only peer URLs.
+    private Overrides.Made joinOverrides(EtcdHost place, List<Joining> joined) {
+        var seats = new ArrayList<Bootstrap.Seat>();
+        seats.add(new Bootstrap.Seat(chosen.log().member().hex(), List.of(cluster.peerUrl(chosen.place()))));
+        joined.forEach(one -> seats.add(new Bootstrap.Seat(one.place().address().value(), List.of(one.peerUrl()))));
+        var bootstrap = new Bootstrap(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
+        var sendsLog = !isOld() && !LoneMember.needsSnapshot(cluster, chosen);
+        var replay = sendsLog ? LogReplay.from(at(), cluster.seen()) : LogReplay.NONE;
+        var lifted = LiftedQuota.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
+        return Overrides.joining(refusals, place, bootstrap, lifted, Stamp.of(cluster.seen()));
     }
 
     private List<EtcdHost> others() {
-        return cluster.places().stream()
-                .filter(place -> !place.address().equals(at()))
-                .toList();
+        return cluster.hostsBesides(chosen);
     }
 
     private Optional<Refusal> room() {
@@ -93,7 +99,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// The size of the chosen member's files without the two empty log segments. All others get this data.
     private long databaseBytes() {
-        return HostGuards.databaseBytes(chosen.place().host().facts().memberBytes());
+        return HostGuards.databaseBytes(chosen.place().facts().memberBytes());
     }
 
     private Plan plan(Overrides forced, List<Joining> joining) {
@@ -107,8 +113,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         if (isOld()) {
             steps.add(HostSteps.backUp(
                     chosen.place(),
-                    Stamp.suffix(cluster.seen()),
-                    new HostCheck.Fenced(at(), chosen.place().unit().name()),
+                    cluster.fileSuffix(),
+                    new HostCheck.Fenced(at(), chosen.unit().name()),
                     Risk.DISASTER));
         }
         if (commitsLog() || lone.reliesOnItsLog() || chosen.isLearner(cluster.seen())) {
@@ -164,7 +170,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var steps = new ArrayList<>(stoppingTheOthers());
         steps.add(blocksTheOthers() ? steps.size() : founders().size(), fenceChosen());
         var rivals = cluster.survivors().stream()
-                .map(one -> one.place().address())
+                .map(Survivor::address)
                 .filter(address -> !address.equals(at()))
                 .toList();
         if (!rivals.isEmpty()) {
@@ -176,9 +182,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// The majority serves, so it is touched only after the chosen member's files, at rest, have shown the reason
     /// again.
     private List<Step> givingUp(StaleMajority majority) {
-        var allies = majority.allies(cluster).stream()
-                .map(one -> one.place().address())
-                .toList();
+        var allies = Survivor.hostsOf(majority.allies(cluster));
         var reason = new RecoveryCheck.DownWithMore(
                 chosen.log().member(),
                 at(),
@@ -207,8 +211,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
     private List<EtcdHost> emptyFirst(List<EtcdHost> places) {
         var withData = cluster.survivors().stream()
-                .filter(one -> !one.isEmpty() && !one.place().unit().stopped())
-                .map(one -> one.place().address())
+                .filter(one -> !one.isEmpty() && !one.unit().stopped())
+                .map(Survivor::address)
                 .toList();
         return places.stream()
                 .sorted(Comparator.comparing(place -> withData.contains(place.address())))
@@ -220,7 +224,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// A crash loop counts, because it answers between its exits.
     private boolean blocksTheOthers() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
-                && !chosen.place().unit().stopped()
+                && !chosen.unit().stopped()
                 && others().stream().anyMatch(place -> !place.unit().stopped());
     }
 
@@ -228,7 +232,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// writes.
     private boolean commitsLog() {
         return !isOld()
-                && !(chosen.place().unit().stopped()
+                && !(chosen.unit().stopped()
                         && chosen.end().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
@@ -246,16 +250,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private List<EtcdHost> founders() {
         var found = others().stream()
                 .filter(place -> place.unit().startsAtBoot())
-                .filter(place -> hasLog(place) || canFound(place.unit()))
+                .filter(place -> place.wal().isPresent() || canFound(place.unit()))
                 .toList();
-        return cluster.isSplit()
-                        || 2 * found.size() > cluster.arithmetic().seats().size()
-                ? found
-                : List.of();
-    }
-
-    private static boolean hasLog(EtcdHost place) {
-        return place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
+        return cluster.isSplit() || 2 * found.size() > cluster.voterCount() ? found : List.of();
     }
 
     private static boolean canFound(HostView.UnitFacts unit) {
@@ -271,12 +268,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var remarks = new Remarks.Builder();
 
         remarks.add(loss());
-        remarks.addAll(keptSide()
-                .map(KeptSide::remarks)
-                .orElseGet(() -> List.of("Survivors, most data first: "
-                        + String.join(
-                                "; ",
-                                cluster.survivors().stream().map(Survivor::line).toList()) + ".")));
+        remarks.addAll(
+                keptSide().map(KeptSide::remarks).orElseGet(() -> List.of(cluster.describeSurvivors(Survivor::line))));
         if (chosen.isLearner(cluster.seen())) {
             remarks.add(at() + " is a learner, which etcd cannot start alone. I append its promotion to its log.");
         }
@@ -304,8 +297,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));
         if (isOld()) {
-            remarks.add(SecondGeneration.ofHosts(version()));
-            remarks.add(SecondGeneration.ofProxies());
+            remarks.add("etcd " + version()
+                    + " has no snapshots or learners. So I also run `etcdctl backup`, and add new members as voters.");
+            remarks.add("Proxies find the new members by themselves (proxy-refresh-interval, 30 s by default).");
         }
         if (!version().hasLearners() && !others().isEmpty()) {
             remarks.add("Writes pause between adding the second voter and its start, because etcd " + version()
@@ -325,9 +319,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .filter(one -> one.hasBegunAfter(chosen)
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
-                                        && Obstacles.isRejectedByPeer(
-                                                either.place().address(), cluster.seen())))
-                .map(one -> "WARNING: " + one.place().address()
+                                        && Obstacles.isRejectedByPeer(either.address(), cluster.seen())))
+                .map(one -> "WARNING: " + one.address()
                         + " may have served with another history, and may have writes of its own. That data is"
                         + " neither used nor deleted.")
                 .toList();
@@ -342,7 +335,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
             return Optional.empty();
         }
         return Optional.of(
-                2 * lost.size() > cluster.arithmetic().seats().size()
+                2 * lost.size() > cluster.voterCount()
                         ? "WARNING: If " + hosts
                                 + " are only cut off by the network, they are the majority and still serve. This plan"
                                 + " throws them out, and discards all writes made there since."
@@ -369,7 +362,6 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     private Optional<String> panic() {
         return chosen.place()
-                .host()
                 .facts()
                 .etcdVersion()
                 .filter(installed -> !installed.isForcedDespiteLearners())
@@ -407,6 +399,6 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     }
 
     private Address at() {
-        return chosen.place().address();
+        return chosen.address();
     }
 }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,7 +50,7 @@ public record LostCluster(ClusterState seen) {
                 .map(Url::address)
                 .filter(address -> !isProxy(address) && !hasLeft(address))
                 .forEach(hosts::add);
-        holders().forEach(survivor -> hosts.add(survivor.place().address()));
+        holders().forEach(survivor -> hosts.add(survivor.address()));
         return List.copyOf(hosts);
     }
 
@@ -60,6 +61,11 @@ public record LostCluster(ClusterState seen) {
 
     String hostList() {
         return memberHosts().stream().map(Address::value).collect(Collectors.joining(", "));
+    }
+
+    /// Returns the suffix of the files that a plan sets aside, copies or sends. It is unique per plan.
+    String fileSuffix() {
+        return Stamp.suffix(seen);
     }
 
     private boolean isProxy(Address address) {
@@ -116,6 +122,12 @@ public record LostCluster(ClusterState seen) {
                         .toList();
     }
 
+    String describeSurvivors(Function<Survivor, String> describe) {
+        return survivors().stream()
+                .map(describe)
+                .collect(Collectors.joining("; ", "Survivors, most data first: ", "."));
+    }
+
     boolean isSplit() {
         return Split.in(seen).isPresent();
     }
@@ -138,7 +150,7 @@ public record LostCluster(ClusterState seen) {
 
     private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<Survivor> all) {
         var unique = new Copies(seen, health).unique();
-        return under(id, all).anyMatch(one -> unique.contains(one.place().address()));
+        return under(id, all).anyMatch(one -> unique.contains(one.address()));
     }
 
     private static Stream<Survivor> under(ClusterId id, List<Survivor> all) {
@@ -148,10 +160,8 @@ public record LostCluster(ClusterState seen) {
     /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
     List<Survivor> holders() {
         var all = seen.hosts().stream()
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
                 .flatMap(host -> Survivor.on(host, seen).stream())
-                .filter(one -> !seen.isRetired(one.place().address()))
+                .filter(one -> !seen.isRetired(one.address()))
                 .toList();
         return Copy.furthestFirst(all, Survivor::copy);
     }
@@ -169,9 +179,13 @@ public record LostCluster(ClusterState seen) {
     List<EtcdHost> places() {
         return memberHosts().stream()
                 .flatMap(address -> seen.host(address).stream())
-                .filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
-                .flatMap(host -> host.unit().map(unit -> new EtcdHost(host, unit)).stream())
+                .flatMap(host -> EtcdHost.of(host).stream())
+                .toList();
+    }
+
+    List<EtcdHost> hostsBesides(Survivor chosen) {
+        return places().stream()
+                .filter(place -> !place.address().equals(chosen.address()))
                 .toList();
     }
 
@@ -181,6 +195,10 @@ public record LostCluster(ClusterState seen) {
                 .filter(HostView.Unreached.class::isInstance)
                 .map(HostView.Unreached.class::cast)
                 .toList();
+    }
+
+    List<Address> unreachedAddresses() {
+        return unreached().stream().map(HostView::address).toList();
     }
 
     /// Returns the hosts that the target matches by address, by their own host name, or by the member id in their log.
@@ -261,6 +279,10 @@ public record LostCluster(ClusterState seen) {
                         : voters().stream().map(this::seat).toList());
     }
 
+    int voterCount() {
+        return arithmetic().seats().size();
+    }
+
     /// Also gives a seat to a survivor that has no vote yet.
     Arithmetic arithmeticWith(Survivor chosen) {
         var voters = arithmetic();
@@ -274,7 +296,7 @@ public record LostCluster(ClusterState seen) {
 
     /// Decides from the member's own database, the only source while all members are down.
     private boolean hasLearner(Address address) {
-        return survivors().stream().anyMatch(one -> one.place().address().equals(address) && one.isLearner(seen));
+        return survivors().stream().anyMatch(one -> one.address().equals(address) && one.isLearner(seen));
     }
 
     private Arithmetic.Seat seat(Member member) {

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
@@ -23,7 +22,7 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
     /// Returns the hosts that are out of reach, and those that the asker says are.
     Set<Address> absent() {
         var absent = new TreeSet<>(named());
-        absent.addAll(unreached());
+        absent.addAll(cluster.unreachedAddresses());
         return absent;
     }
 
@@ -58,11 +57,11 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
         var gone = ofMembers();
         gone.forEach(host -> remarks.add("WARNING: You named " + host + " as lost, so it is not in the restored"
                 + " cluster. It may have newer data than the snapshot. It must never start with that data again."));
-        if (2 * gone.size() > cluster.arithmetic().seats().size()) {
+        if (2 * gone.size() > cluster.voterCount()) {
             remarks.add("WARNING: If " + listed(gone) + " are only cut off by the network, they are the majority and"
                     + " still serve. Clients would then write to two clusters.");
         }
-        unreached().stream()
+        cluster.unreachedAddresses().stream()
                 .filter(host -> !gone.contains(host))
                 .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host
                         + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
@@ -73,14 +72,10 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
     }
 
     private List<Address> ofMembers() {
-        return unreached().stream()
+        return cluster.unreachedAddresses().stream()
                 .filter(host -> cluster.memberHosts().contains(host)
                         || cluster.voters().stream().anyMatch(voter -> voter.isAt(host)))
                 .toList();
-    }
-
-    private List<Address> unreached() {
-        return cluster.unreached().stream().map(HostView.Unreached::address).toList();
     }
 
     List<Address> named() {

@@ -1,10 +1,8 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -13,11 +11,9 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
-import dev.quorate.runbooks.steps.SecondGeneration;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +36,11 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
         steps.addAll(compareLogs(first));
         first.forEach(one -> steps.add(start(one.place(), new Check.Anything())));
         if (!last.isEmpty()) {
-            steps.add(healthy(voters(first)));
+            steps.add(VerifySteps.votersHealthy(ask, voters(first), 120));
         }
         last.forEach(one -> steps.addAll(startIfCovered(one)));
         var voters = voters(survivors);
-        steps.add(healthy(voters));
+        steps.add(VerifySteps.votersHealthy(ask, voters, 120));
         steps.add(VerifySteps.sameData(ask, voters));
         var alarms = new StoredAlarms(ask, survivors);
         if (!alarms.isEmpty()) {
@@ -92,12 +88,9 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
         }
         var steps = new ArrayList<Step>();
         running.forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
-        var check = new DataCheck.NotOverruled(
-                furthest.place().address(),
-                lacking.stream().map(one -> one.place().address()).toList());
+        var check = new DataCheck.NotOverruled(furthest.address(), Survivor.hostsOf(lacking));
         steps.add(VerifySteps.that(ask, "Compare the logs of the stopped members", check, 120));
-        running.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.DISASTER)
-                .forGood()));
+        running.forEach(place -> steps.add(HostSteps.unmaskForGood(place, new Check.Anything(), Risk.DISASTER)));
         return steps;
     }
 
@@ -106,17 +99,11 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
         var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
         return place.unit().stopped()
                 ? List.of(start(place, covered))
-                : List.of(
-                        HostSteps.unmaskUnchanged(place, covered, Risk.DISASTER).forGood(), start(place, covered));
+                : List.of(HostSteps.unmaskForGood(place, covered, Risk.DISASTER), start(place, covered));
     }
 
     private int voters(List<Survivor> some) {
         return (int) some.stream().filter(one -> !one.isLearner(cluster.seen())).count();
-    }
-
-    private Step healthy(int voters) {
-        return VerifySteps.that(
-                ask, "Verify that " + voters + " voters are healthy", new ClusterCheck.HealthyVoters(voters), 120);
     }
 
     /// Returns the members without data that systemd starts. Together with lagging members they could form a
@@ -130,28 +117,28 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
                 ? List.of()
                 : cluster.places().stream()
                         .filter(place -> !place.unit().stopped())
-                        .filter(place -> survivors.stream()
-                                .noneMatch(one -> one.place().address().equals(place.address())))
+                        .filter(place ->
+                                Survivor.findAt(place.address(), survivors).isEmpty())
                         .toList();
     }
 
     private List<String> remarks(List<Survivor> survivors) {
         var remarks = new ArrayList<String>();
-        remarks.add(survivors.size() + " of " + cluster.arithmetic().seats().size()
+        remarks.add(survivors.size() + " of " + cluster.voterCount()
                 + " members have their data and are started together. That loses nothing.");
         survivors.forEach(one -> remarks.add(one.line() + "."));
         startedLast(survivors)
-                .forEach(one ->
-                        remarks.add(one.place().address() + " starts last, and only if the others have all its data."));
+                .forEach(one -> remarks.add(one.address() + " starts last, and only if the others have all its data."));
         remarks.addAll(cluster.furtherThan(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
-                .filter(address -> survivors.stream()
-                        .noneMatch(one -> one.place().address().equals(address)))
+                .filter(address -> Survivor.findAt(address, survivors).isEmpty())
                 .forEach(address -> remarks.add(address + " is left as it is. When the others have a quorum, ask `"
-                        + (isReached(address) ? "replace" : "remove") + " member " + address + "`."));
+                        + (cluster.seen().facts(address).isPresent() ? "replace" : "remove") + " member " + address
+                        + "`."));
         if (cluster.generation() == Generation.V2) {
-            remarks.add(SecondGeneration.ofStoppedHosts(version(survivors)));
+            remarks.add("The hosts have etcd " + version(survivors)
+                    + ", so I check health with a quorum read over the v2 API.");
         }
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
@@ -164,22 +151,9 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
                 : survivors.getFirst().place().version();
     }
 
-    private boolean isReached(Address address) {
-        return cluster.seen().facts(address).isPresent();
-    }
-
     /// The step itself is harmless, but the guards need the risk DISASTER for work on a cluster without quorum.
     private Step start(EtcdHost place, Check before) {
-        var at = place.address();
-        var unit = place.unit().name();
-        return new Step(
-                "Start " + unit + " on " + at,
-                Risk.DISASTER,
-                at.value(),
-                before,
-                new Action.Start(at, unit, cluster.peerUrl(place)),
-                new HostCheck.Runs(at, unit),
-                new Undo.NotNeeded(),
-                60);
+        var runs = new HostCheck.Runs(place.address(), place.unit().name());
+        return HostSteps.startEtcd(place, cluster.peerUrl(place), Risk.DISASTER, before, runs, 60);
     }
 }

@@ -46,9 +46,6 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     /// - `admitsBot`: false if its users may turn the bot away. No step after the first start may then need a login
     record Source(
             String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms, boolean admitsBot) {
-        Source(String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms) {
-            this(kind, file, at, revision, bytes, mayHaveAlarms, true);
-        }
 
         String entry() {
             return file.split("/", 2)[0];
@@ -85,7 +82,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
 
     /// Checked up front: a missing tool found after the fences would lengthen the outage.
     private Optional<Refusal> withoutTool(Refusals refusals, EtcdHost place) {
-        return place.host().facts().restorer().isPresent()
+        return place.facts().restorer().isPresent()
                 ? Optional.empty()
                 : Optional.of(refusals.no(
                         place.address()
@@ -162,7 +159,7 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
                         at,
                         place.data(),
                         source.file(),
-                        place.host().facts().restorer().orElseThrow(),
+                        place.facts().restorer().orElseThrow(),
                         owner(place),
                         name(place),
                         initialCluster(),
@@ -301,6 +298,6 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
         return replaced.filter(lineage::accepts)
                 .map(Lineage::of)
                 .orElse(lineage)
-                .token(Stamp.suffix(cluster.seen()));
+                .token(cluster.fileSuffix());
     }
 }

@@ -13,10 +13,9 @@ import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.Plans;
@@ -29,21 +28,13 @@ import java.util.stream.Collectors;
 /// Recovers a cluster that has lost its quorum. Source: `etcd disaster recovery on CoreOS Container Linux`. If a
 /// majority still has its data and was only stopped, all members are started together, which loses nothing. Otherwise
 /// X becomes a one-member cluster and the others rejoin it. That also ends a split, where X names the side to keep.
-public final class RecoverCluster implements Runbook {
-    @Override
-    public String name() {
-        return "recover-cluster";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("recover cluster from X:MEMBER [lost Y,Z:MEMBERS]");
-    }
-
-    @Override
-    public String summary() {
-        return "bring back a cluster without quorum: start its members together, or X alone and the others as new"
-                + " members";
+public final class RecoverCluster extends BuiltInRunbook {
+    public RecoverCluster() {
+        super(
+                "recover-cluster",
+                "recover cluster from X:MEMBER [lost Y,Z:MEMBERS]",
+                "bring back a cluster without quorum: start its members together, or X alone and the others as new"
+                        + " members");
     }
 
     @Override
@@ -92,14 +83,13 @@ public final class RecoverCluster implements Runbook {
             }
         }
         return cluster.survivors().stream()
-                .filter(one -> named.contains(one.place().address()))
-                .filter(one -> one.extent().isEmpty()
-                        && cluster.seen().answeringAs(one.log().member()).isEmpty())
+                .filter(one -> named.contains(one.address()))
+                .filter(one -> one.extent().isEmpty() && one.isSilent(cluster.seen()))
                 .findFirst()
                 .map(one -> refusals.no(
-                        why + " What " + one.place().address() + " holds could not be read.",
+                        why + " What " + one.address() + " holds could not be read.",
                         "If it may hold data that the others have lost, run `"
-                                + one.place().unit().stopCommand()
+                                + one.unit().stopCommand()
                                 + "` there. Then ask again, and I compare the data."))
                 .orElseGet(() -> refusals.no(
                         why,
@@ -129,18 +119,14 @@ public final class RecoverCluster implements Runbook {
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         var survivors = cluster.survivors();
-        var chosen = survivors.stream()
-                .filter(one -> one.place().address().equals(named.getFirst()))
-                .findFirst();
+        var chosen = Survivor.findAt(named.getFirst(), survivors);
         if (chosen.isEmpty()
-                && cluster.holders().stream()
-                        .anyMatch(one -> one.place().address().equals(named.getFirst()))) {
+                && Survivor.findAt(named.getFirst(), cluster.holders()).isPresent()) {
             var best = survivors.getFirst();
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    Remedy.ask(
-                            new LastResort(cluster.seen()).recovery(best.place().address())));
+                    Remedy.ask(new LastResort(cluster.seen()).recovery(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.no(
@@ -148,15 +134,9 @@ public final class RecoverCluster implements Runbook {
                     survivors.isEmpty()
                             ? withoutSurvivors(cluster)
                             : Remedy.ask(
-                                    "Survivors, most data first: "
-                                            + String.join(
-                                                    "; ",
-                                                    survivors.stream()
-                                                            .map(Survivor::holds)
-                                                            .toList()) + ".",
+                                    cluster.describeSurvivors(Survivor::holds),
                                     new LastResort(cluster.seen())
-                                            .recovery(
-                                                    survivors.getFirst().place().address())));
+                                            .recovery(survivors.getFirst().address())));
         }
         if (survivors.size() == 1
                 && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
@@ -178,7 +158,7 @@ public final class RecoverCluster implements Runbook {
         }
         var whole = survivors.stream()
                 .filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen()))
-                .filter(one -> !Obstacles.isRejectedByPeer(one.place().address(), cluster.seen()))
+                .filter(one -> !Obstacles.isRejectedByPeer(one.address(), cluster.seen()))
                 .toList();
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()
@@ -193,8 +173,7 @@ public final class RecoverCluster implements Runbook {
                     unknown.get(),
                     whole.stream().filter(Survivor::isEmpty).toList());
         }
-        var started =
-                whole.stream().filter(one -> !one.place().unit().stopped()).toList();
+        var started = whole.stream().filter(one -> !one.unit().stopped()).toList();
         if (cluster.isMajority(started)) {
             return alreadyStarted(started, cluster, refusals);
         }
@@ -223,7 +202,7 @@ public final class RecoverCluster implements Runbook {
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
     private static Planned alone(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
         var others = cluster.survivors().stream()
-                .filter(one -> !one.place().address().equals(chosen.place().address()))
+                .filter(one -> !one.address().equals(chosen.address()))
                 .filter(one -> one.extent().isPresent())
                 .toList();
         if (chosen.extent().isEmpty() && !others.isEmpty()) {
@@ -239,20 +218,19 @@ public final class RecoverCluster implements Runbook {
                 .findFirst()
                 .<Planned>map(more -> start.refusals()
                         .no(
-                                more.place().address() + " holds more than "
-                                        + chosen.place().address() + ": " + more.amount() + ", against "
+                                more.address() + " holds more than "
+                                        + chosen.address() + ": " + more.amount() + ", against "
                                         + chosen.amount()
                                         + ".",
-                                Remedy.ask(new LastResort(start.cluster().seen())
-                                                .recovery(more.place().address()))
+                                Remedy.ask(new LastResort(start.cluster().seen()).recovery(more.address()))
                                         .then("If its data turns out to be unusable, rename its `member`"
                                                 + " directory, keep it, and ask again.")))
                 .orElseGet(start::plan);
     }
 
     private static Refusal notComparable(Refusals refusals, Survivor chosen, List<Survivor> others) {
-        var at = chosen.place().address();
-        var unit = chosen.place().unit();
+        var at = chosen.address();
+        var unit = chosen.unit();
         return refusals.no(
                 "I cannot compare the data: " + chosen.line() + ", and "
                         + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
@@ -267,14 +245,12 @@ public final class RecoverCluster implements Runbook {
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
     private static Refusal alreadyStarted(List<Survivor> started, LostCluster cluster, Refusals refusals) {
         return refusals.no(
-                started.size() + " of " + cluster.arithmetic().seats().size()
+                started.size() + " of " + cluster.voterCount()
                         + " members have their data and are started, on "
-                        + started.stream()
-                                .map(one -> one.place().address().value())
-                                .collect(Collectors.joining(", "))
+                        + started.stream().map(one -> one.address().value()).collect(Collectors.joining(", "))
                         + ". They form no quorum: they exit again or do not find each other. Nothing is lost yet.",
                 mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
-                        + started.getFirst().place().unit().name()
+                        + started.getFirst().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
                         + " clock skew. Delete nothing. If you cannot fix one of them, stop etcd"
                         + " on all of them and ask again. Then I can compare their data.");
@@ -283,12 +259,12 @@ public final class RecoverCluster implements Runbook {
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
     private static String mayBeHidden(List<Survivor> started, LostCluster cluster) {
         var silent = started.stream()
-                .filter(one -> one.place().unit().running())
-                .filter(one -> cluster.seen().answeringAs(one.log().member()).isEmpty())
+                .filter(one -> one.unit().running())
+                .filter(one -> one.isSilent(cluster.seen()))
                 .toList();
         return cluster.isMajority(silent)
                 ? "First run `etcdctl endpoint health` on "
-                        + silent.getFirst().place().address()
+                        + silent.getFirst().address()
                         + ". If it says healthy, only I cannot reach the cluster: stop nothing, and check the network"
                         + " from my host to etcd's client ports. If it fails, go on. "
                 : "";
@@ -302,9 +278,9 @@ public final class RecoverCluster implements Runbook {
                 .findFirst()
                 .map(one -> known.stream().map(Survivor::holds).collect(Collectors.joining(", "))
                         + ". I cannot read the data on "
-                        + one.place().address()
+                        + one.address()
                         + " while etcd runs there. It serves no clients now. If it may have newer data, run `"
-                        + one.place().unit().stopCommand() + "` there and ask again. Otherwise read")
+                        + one.unit().stopCommand() + "` there and ask again. Otherwise read")
                 .orElse("Read");
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.detect.Obstacles;
@@ -62,8 +61,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     private Optional<Refusal> notLost(Set<Address> lost) {
         return lost.stream()
                 .filter(address -> !cluster.bare().contains(address))
-                .filter(address -> cluster.unreached().stream()
-                        .noneMatch(host -> host.address().equals(address)))
+                .filter(address -> !cluster.unreachedAddresses().contains(address))
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.no(
@@ -105,20 +103,16 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// kubelet would start, and etcd would not.
     private Optional<Refusal> parked() {
         return cluster.places().stream()
-                .filter(place -> place.unit().isPod() && !place.unit().startsAtBoot())
-                .findFirst()
-                .map(place -> refusals.no(
-                        "The manifest of etcd on " + place.address() + " is outside kubelet's folder.",
-                        Remedy.beforeAskingAgain("On " + place.address() + ": `systemctl stop kubelet`, then `mv -n "
-                                + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing.")));
+                .flatMap(place -> new HostGuards(refusals, cluster.seen(), place).checkManifest().stream())
+                .findFirst();
     }
 
     /// A member that answers without a quorum is alive and must be stopped. If its host cannot be worked on, nobody
     /// can stop it, even if it was declared lost.
     private Optional<Refusal> answersFromNowhere() {
         return cluster.seen().answered().stream()
-                .filter(view -> cluster.unreached().stream()
-                        .anyMatch(host -> host.address().equals(view.endpoint().address())))
+                .filter(view ->
+                        cluster.unreachedAddresses().contains(view.endpoint().address()))
                 .findFirst()
                 .map(view -> refusals.no(
                         view.endpoint()
@@ -150,7 +144,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 ? Optional.of(refusals.no(
                         "The hosts hold logs of different clusters: "
                                 + cluster.survivors().stream()
-                                        .map(one -> one.place().address() + " has cluster id "
+                                        .map(one -> one.address() + " has cluster id "
                                                 + one.log().cluster())
                                         .collect(Collectors.joining(", "))
                                 + ".",
@@ -175,7 +169,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         "More than one host holds the log of member " + member + ": "
                                 + survivors.stream()
                                         .filter(one -> one.log().member().equals(member))
-                                        .map(one -> one.place().address().value())
+                                        .map(one -> one.address().value())
                                         .collect(Collectors.joining(", "))
                                 + ".",
                         Remedy.beforeAskingAgain(

@@ -22,7 +22,6 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.Stamp;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +62,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .filter(place -> place.unit().startsAtBoot())
                 .forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
         stopping.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
-        places.forEach(place -> steps.add(HostSteps.setAside(place, suffix(), Risk.DISASTER)));
+        places.forEach(place -> steps.add(HostSteps.setAside(place, cluster.fileSuffix(), Risk.DISASTER)));
         if (serving().isEmpty()) {
             places.forEach(place -> steps.add(send(place, new HostCheck.NoData(place.address(), place.data()))));
         }
@@ -141,7 +140,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         var seen = cluster.seen();
         return seen.health() instanceof ClusterHealth.Clear health
                 && (health.member(one.log().member()).filter(health::healthy).isPresent()
-                        || new Copies(seen, health).standing(one.place().address()) instanceof Copies.Covered);
+                        || new Copies(seen, health).standing(one.address()) instanceof Copies.Covered);
     }
 
     private String givenUp(Survivor one) {
@@ -155,20 +154,15 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .isPresent();
         return isLess
                 ? one.holds() + ", less than the snapshot. That data is moved aside."
-                : "WARNING: " + one.line() + " still has data. "
-                        + BotCommand.recover(one.place().address()) + " may lose less.";
+                : "WARNING: " + one.line() + " still has data. " + BotCommand.recover(one.address())
+                        + " may lose less.";
     }
 
     private Optional<ServingCluster> serving() {
         return ServingCluster.of(cluster);
     }
 
-    /// Returns the suffix of the files that are set aside and sent. It is unique per plan.
-    private String suffix() {
-        return Stamp.suffix(cluster.seen());
-    }
-
     private String snapshotName() {
-        return "snapshot." + suffix() + ".db";
+        return "snapshot." + cluster.fileSuffix() + ".db";
     }
 }

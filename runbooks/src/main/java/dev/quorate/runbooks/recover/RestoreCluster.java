@@ -6,10 +6,9 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -19,20 +18,12 @@ import java.util.stream.Stream;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory is usable or the data is wrong.
 /// What was written after the snapshot is lost, and so is all v2 data. A cluster that serves is stopped for it.
-public final class RestoreCluster implements Runbook {
-    @Override
-    public String name() {
-        return "restore-cluster";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("restore cluster from SNAPSHOT:SNAPSHOT [lost Y,Z:MEMBERS]");
-    }
-
-    @Override
-    public String summary() {
-        return "make a new cluster on the old hosts from a snapshot's file, or `latest`";
+public final class RestoreCluster extends BuiltInRunbook {
+    public RestoreCluster() {
+        super(
+                "restore-cluster",
+                "restore cluster from SNAPSHOT:SNAPSHOT [lost Y,Z:MEMBERS]",
+                "make a new cluster on the old hosts from a snapshot's file, or `latest`");
     }
 
     @Override

@@ -42,7 +42,7 @@ record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Sou
     }
 
     private String because(EtcdHost place) {
-        var facts = place.host().facts();
+        var facts = place.facts();
         var row = VersionEffect.RESTORE_KEEPS_REVISIONS;
         return facts.restorerVersion()
                         .map(version -> facts.restorer().orElseThrow() + " " + version + " on " + place.address())
@@ -53,8 +53,7 @@ record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Sou
     /// The tool's own version decides; it may be older or newer than etcd.
     private Optional<EtcdHost> unable() {
         return founders.stream()
-                .filter(place ->
-                        !place.host().facts().restorerVersion().orElse(etcd).bumpsRevisions())
+                .filter(place -> !place.facts().restorerVersion().orElse(etcd).bumpsRevisions())
                 .findFirst();
     }
 

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -102,8 +101,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 .forEach(place -> remarks.add(
                         "WARNING: " + place.address() + " is no voter now, and becomes one of the restored cluster."));
         leftOut()
-                .filter(member -> Stream.concat(
-                                cluster.unreached().stream().map(HostView::address), cluster.bare().stream())
+                .filter(member -> Stream.concat(cluster.unreachedAddresses().stream(), cluster.bare().stream())
                         .noneMatch(member::isAt))
                 .forEach(member -> remarks.add("WARNING: I do not work on " + member.where()
                         + ", so that member is not in the restored cluster. Keep etcd stopped there."));
@@ -144,11 +142,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
     }
 
     private Optional<Member> memberOn(EtcdHost place) {
-        return place.host()
-                .facts()
-                .data()
-                .flatMap(HostView.DataDirectory::wal)
-                .flatMap(log -> health.member(log.member()));
+        return place.wal().flatMap(log -> health.member(log.member()));
     }
 
     private ClusterState seen() {

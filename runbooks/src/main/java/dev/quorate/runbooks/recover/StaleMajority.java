@@ -20,9 +20,9 @@ record StaleMajority(Survivor chosen, Copies copies) {
         var named = cluster.named(ask.target("X"));
         var copies = new Copies(cluster.seen(), health);
         return cluster.survivors().stream()
-                .filter(one -> named.size() == 1 && one.place().address().equals(named.getFirst()))
-                .filter(one -> cluster.seen().answeringAs(one.log().member()).isEmpty())
-                .filter(one -> Copies.isUnique(copies.standing(one.place().address())))
+                .filter(one -> named.size() == 1 && one.address().equals(named.getFirst()))
+                .filter(one -> one.isSilent(cluster.seen()))
+                .filter(one -> Copies.isUnique(copies.standing(one.address())))
                 .findFirst()
                 .map(one -> new StaleMajority(one, copies));
     }
@@ -31,7 +31,7 @@ record StaleMajority(Survivor chosen, Copies copies) {
     List<Survivor> allies(LostCluster cluster) {
         return cluster.survivors().stream()
                 .filter(one -> !one.equals(chosen) && !one.isEmpty())
-                .filter(one -> Copies.isUnique(copies.standing(one.place().address()))
+                .filter(one -> Copies.isUnique(copies.standing(one.address()))
                         || (one.log().cluster().equals(chosen.log().cluster())
                                 && !one.log().cluster().equals(copies.cluster().id())))
                 .toList();
@@ -39,7 +39,7 @@ record StaleMajority(Survivor chosen, Copies copies) {
 
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.
     String remark() {
-        return "WARNING: " + copies.words(chosen.place().address())
+        return "WARNING: " + copies.words(chosen.address())
                 + ". I stop the healthy members. All that clients wrote to them since they lost their data is not in"
                 + " the cluster afterwards. That data is moved aside, not deleted.";
     }

@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -50,7 +49,7 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
             remarks.add(
                     goingOn.size() == 1 && mayMean(goingOn.getFirst())
                             ? "WARNING: The data has a CORRUPT alarm, and "
-                                    + goingOn.getFirst().place().address()
+                                    + goingOn.getFirst().address()
                                     + " itself may be the corrupt member. I disarm the alarm, and all members get this"
                                     + " data. If you trust a snapshot more, ask `restore cluster from SNAPSHOT`."
                             : "The data has a CORRUPT alarm. I disarm it when no member with different data is left.");
@@ -71,7 +70,7 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
 
     private List<Alarm> alarms() {
         return goingOn.stream()
-                .flatMap(one -> one.place().host().facts().data().flatMap(HostView.DataDirectory::database).stream())
+                .flatMap(one -> one.database().stream())
                 .flatMap(stored -> stored.alarms().stream())
                 .toList();
     }

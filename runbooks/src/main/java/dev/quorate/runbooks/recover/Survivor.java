@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -14,6 +15,7 @@ import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.runbooks.steps.EtcdHost;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
@@ -23,12 +25,31 @@ import java.util.function.BiPredicate;
 /// - `copy`: read from its files, or reported by a member that answers
 record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
-    static Optional<Survivor> on(HostView.Reached host, ClusterState seen) {
-        var data = host.facts().data();
-        return host.unit()
-                .flatMap(unit -> data.flatMap(HostView.DataDirectory::wal)
-                        .map(log -> new Survivor(new EtcdHost(host, unit), log, Copy.on(host.address(), seen))))
+    static Optional<Survivor> on(HostView host, ClusterState seen) {
+        return EtcdHost.of(host)
+                .flatMap(place -> place.wal().map(log -> new Survivor(place, log, Copy.on(host.address(), seen))))
                 .filter(one -> one.end().filter(end -> end.index() == 0).isEmpty());
+    }
+
+    static Optional<Survivor> findAt(Address host, List<Survivor> among) {
+        return among.stream().filter(one -> one.address().equals(host)).findFirst();
+    }
+
+    static List<Address> hostsOf(List<Survivor> survivors) {
+        return survivors.stream().map(Survivor::address).toList();
+    }
+
+    Address address() {
+        return place.address();
+    }
+
+    HostView.UnitFacts unit() {
+        return place.unit();
+    }
+
+    /// Whether no endpoint answers as this member.
+    boolean isSilent(ClusterState seen) {
+        return seen.answeringAs(log.member()).isEmpty();
     }
 
     /// The end of a stopped member's log.
@@ -38,7 +59,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
     /// The database of a member that does not answer.
     Optional<DatabaseEnd> database() {
-        return place.host().facts().data().flatMap(HostView.DataDirectory::database);
+        return place.observedData().flatMap(HostView.DataDirectory::database);
     }
 
     Optional<DataExtent> extent() {
@@ -73,11 +94,8 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
     /// A learner can once its log has an entry that promotes it, and nothing can be appended to a damaged log.
     boolean canStartAlone(ClusterState seen) {
-        var isDamaged = place.host()
-                .facts()
-                .data()
-                .filter(HostView.DataDirectory::damaged)
-                .isPresent();
+        var isDamaged =
+                place.observedData().filter(HostView.DataDirectory::damaged).isPresent();
         return !wasRemoved(seen) && !(isLearner(seen) && isDamaged);
     }
 
@@ -143,11 +161,7 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     }
 
     private Optional<DataTimes> times() {
-        return place.host()
-                .facts()
-                .data()
-                .flatMap(HostView.DataDirectory::times)
-                .filter(times -> !times.isOfACopy());
+        return place.observedData().flatMap(HostView.DataDirectory::times).filter(times -> !times.isOfACopy());
     }
 
     boolean lacksCommittedOf(Survivor other) {

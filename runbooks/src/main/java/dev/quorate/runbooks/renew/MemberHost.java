@@ -59,13 +59,9 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 .or(() -> members.seats().stream()
                         .filter(one -> logged.equals(Optional.of(one.id())))
                         .findFirst());
-        return view instanceof HostView.Reached reached
-                ? seat.flatMap(own -> view.unit()
-                        .flatMap(unit -> seen.exam()
-                                .certificates()
-                                .on(view.address())
-                                .map(found -> new MemberHost(seen, new EtcdHost(reached, unit), own, found))))
-                : Optional.empty();
+        var found = seen.exam().certificates().on(view.address());
+        return EtcdHost.of(view)
+                .flatMap(place -> seat.flatMap(own -> found.map(files -> new MemberHost(seen, place, own, files))));
     }
 
     /// Says in a sentence why there is no `MemberHost` at this address.
@@ -287,10 +283,6 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     Optional<HostFocus> focus() {
-        return place.host()
-                .facts()
-                .data()
-                .filter(data -> data.path().startsWith("/"))
-                .map(_ -> place.focus());
+        return place.observedData().filter(data -> data.path().startsWith("/")).map(_ -> place.focus());
     }
 }

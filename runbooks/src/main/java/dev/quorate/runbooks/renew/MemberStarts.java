@@ -9,14 +9,12 @@ import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.detect.StartGate;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.care.Restart;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
@@ -120,23 +118,15 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
         }
         return List.of(
                 HostSteps.fence(place, Risk.CHANGING, new CureCheck.ServesNobody(host.at())),
-                HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
-                        .forGood(),
+                HostSteps.unmaskForGood(place, new Check.Anything(), Risk.CHANGING),
                 start(host));
     }
 
     /// Only its process can be seen, until enough others have their new certificates too.
     private Step start(MemberHost host) {
-        var unit = host.place().unit().name();
-        return new Step(
-                "Start " + unit + " on " + host.at(),
-                Risk.CHANGING,
-                host.at().value(),
-                new CureCheck.SafeToStart(host.at(), renewal.cluster(), voters()),
-                new Action.Start(host.at(), unit, host.seat().peerUrl()),
-                new HostCheck.Runs(host.at(), unit),
-                new Undo.NotNeeded(),
-                START_SECONDS);
+        var safe = new CureCheck.SafeToStart(host.at(), renewal.cluster(), voters());
+        var runs = new HostCheck.Runs(host.at(), host.place().unit().name());
+        return HostSteps.startEtcd(host.place(), host.seat().peerUrl(), Risk.CHANGING, safe, runs, START_SECONDS);
     }
 
     private boolean leads(MemberHost host) {

@@ -15,11 +15,10 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CertificateCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.recover.LostCluster;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.Comparator;
@@ -30,20 +29,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Renews the certificates of etcd on each host that answers. It needs neither a quorum nor etcd's API.
-public final class RenewCertificates implements Runbook {
-    @Override
-    public String name() {
-        return "renew-certificates";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("renew certificates");
-    }
-
-    @Override
-    public String summary() {
-        return "renew them, host by host";
+public final class RenewCertificates extends BuiltInRunbook {
+    public RenewCertificates() {
+        super("renew-certificates", "renew certificates", "renew them, host by host");
     }
 
     @Override

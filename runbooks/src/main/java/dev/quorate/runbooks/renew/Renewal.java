@@ -88,9 +88,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
 
     private boolean hasLostData(MemberHost host) {
         return host.place()
-                        .host()
-                        .facts()
-                        .data()
+                        .observedData()
                         .filter(data -> data.wal().isEmpty() || data.damaged())
                         .isPresent()
                 || new StartSafety(seen, host.at(), cluster, members.quorum().voters())

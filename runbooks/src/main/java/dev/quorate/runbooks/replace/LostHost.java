@@ -19,7 +19,7 @@ final class LostHost {
     static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
 
-        return switch (now.seen().host(Succession.hostOf(member)).orElse(null)) {
+        return switch (now.seen().host(member.address()).orElse(null)) {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.no(

@@ -134,17 +134,16 @@ final class MemberGuards {
         var url = failed.peerUrls().getFirst();
         var moving = failed.id().equals(health.leader());
         var removal = moving
-                ? Optional.<Guard.Objection>empty()
-                : Guard.objection(new Change.RemoveMember(failed.id()), health, url);
-        return removal.flatMap(objection -> no(failed, objection.why(), objection.remedy()))
-                .or(() -> objectionToRejoin(now, failed, url)
-                        .flatMap(objection -> no(
-                                failed,
-                                "A new member could not join in its place. " + objection.why(),
-                                Remedy.ask(
-                                        "Remove it instead. Once that obstacle is gone, `add member` brings the host"
-                                                + " back.",
-                                        BotCommand.remove(failed.address())))));
+                ? Optional.<Refusal>empty()
+                : refusals(failed).checkChange(new Change.RemoveMember(failed.id()), health, url);
+        return removal.or(() -> objectionToRejoin(now, failed, url)
+                .flatMap(objection -> no(
+                        failed,
+                        "A new member could not join in its place. " + objection.why(),
+                        Remedy.ask(
+                                "Remove it instead. Once that obstacle is gone, `add member` brings the host"
+                                        + " back.",
+                                BotCommand.remove(failed.address())))));
     }
 
     /// Checks that the successor could be added. Otherwise the member is not removed.

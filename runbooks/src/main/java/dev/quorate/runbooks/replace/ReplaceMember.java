@@ -12,13 +12,12 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -39,20 +38,12 @@ import java.util.Set;
 /// aside, add, join. Source: `Replace a failed etcd member on CoreOS Container Linux`, and etcd's runtime
 /// reconfiguration (the order that always works: remove first, then add). The member's host stays the same and must
 /// be reachable.
-public final class ReplaceMember implements Runbook {
-    @Override
-    public String name() {
-        return "replace-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("replace member X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "remove a failed member, and bring it back empty on its host";
+public final class ReplaceMember extends BuiltInRunbook {
+    public ReplaceMember() {
+        super(
+                "replace-member",
+                "replace member X:MEMBER",
+                "remove a failed member, and bring it back empty on its host");
     }
 
     /// A healthy member may still hold other data than the others.
@@ -89,23 +80,19 @@ public final class ReplaceMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member failed) {
-        return Learners.promotionAt(now, failed.peerUrls().getFirst().address())
-                .orElseGet(() -> replacement(now, failed));
+        return Learners.promotionAt(now, failed.address()).orElseGet(() -> replacement(now, failed));
     }
 
     private static Planned replacement(PlanContext now, Member failed) {
         var refusals = MemberGuards.refusals(failed);
         return new DataGuards(refusals, now)
-                .keeps(failed.peerUrls().getFirst().address())
+                .keeps(failed.address())
                 .or(() -> MemberGuards.refusal(now, failed))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.replace(now, failed)))
                 .or(() -> LostHost.refusal(now, refusals, failed))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.at(
-                        failed.peerUrls().getFirst().address(),
-                        now.seen(),
-                        refusals,
-                        place -> Leftovers.orElse(now, place.address(), () -> planOn(now, failed, place, refusals))));
+                .orElseGet(() -> Leftovers.planOnCleanHost(
+                        now, failed.address(), refusals, place -> planOn(now, failed, place, refusals)));
     }
 
     /// Returns why the member should not be rebuilt on its own host.

@@ -5,17 +5,15 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.shrink.RemoveMember;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.Learners;
@@ -32,21 +30,12 @@ import java.util.stream.Collectors;
 
 /// Replaces dead voters in one plan, each on its own host or on a new one. The grammar also brings
 /// `replace member X with Y` and `replace member X,Y` here.
-public final class ReplaceMembers implements Runbook {
-
-    @Override
-    public String name() {
-        return "replace-members";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("replace members X:MEMBERS [with Y:MEMBERS]");
-    }
-
-    @Override
-    public String summary() {
-        return "replace dead members, also on new hosts";
+public final class ReplaceMembers extends BuiltInRunbook {
+    public ReplaceMembers() {
+        super(
+                "replace-members",
+                "replace members X:MEMBERS [with Y:MEMBERS]",
+                "replace dead members, also on new hosts");
     }
 
     @Override
@@ -74,11 +63,11 @@ public final class ReplaceMembers implements Runbook {
         var refusals = new Refusals("I did not plan to replace "
                 + dead.stream().map(Member::where).collect(Collectors.joining(" and ")) + ".");
         var hosts = now.ask().targets("Y").isEmpty()
-                ? dead.stream().map(Succession::hostOf).toList()
+                ? dead.stream().map(Member::address).toList()
                 : now.ask().targets("Y").stream().map(now::hostNamed).toList();
         return lists(refusals, dead, hosts)
                 .or(() -> first(dead, member -> notDead(now, refusals, member)))
-                .or(() -> first(dead, member -> new DataGuards(refusals, now).keeps(Succession.hostOf(member))))
+                .or(() -> first(dead, member -> new DataGuards(refusals, now).keeps(member.address())))
                 .or(() -> new SimplerRemedies(refusals, now.seen()).ofCluster())
                 .or(() -> othersDown(now, refusals, dead))
                 .or(() -> new Learners(now, refusals).forgotten())
@@ -146,12 +135,12 @@ public final class ReplaceMembers implements Runbook {
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, List<Member> dead) {
         var left = now.health();
         for (var member : Succession.inOrderOfRemoval(dead)) {
-            var objection = Guard.objection(
+            var refusal = refusals.checkChange(
                     new Change.RemoveMember(member.id()),
                     left,
                     member.peerUrls().getFirst());
-            if (objection.isPresent()) {
-                return objection.map(found -> refusals.no(found.why(), found.remedy()));
+            if (refusal.isPresent()) {
+                return refusal;
             }
             left = left.without(member.id());
         }

@@ -26,9 +26,7 @@ final class ReplacementRemarks {
             remarks.add(cause(now.health(), failed, place.unit()));
         }
         if (!MemberGuards.hasOtherData(now, failed)) {
-            place.host()
-                    .facts()
-                    .data()
+            place.observedData()
                     .flatMap(data -> starting(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
             DataGuards.unconfirmed(now, failed)

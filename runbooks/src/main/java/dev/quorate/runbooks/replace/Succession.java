@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Check;
@@ -42,17 +41,13 @@ import java.util.stream.Stream;
 /// - `hosts`: where the successors run. A dead member's own host is reused; its other hosts are retired
 record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Address> hosts) {
 
-    static Address hostOf(Member member) {
-        return member.peerUrls().getFirst().address();
-    }
-
     /// A voter that never started blocks every other change.
     static List<Member> inOrderOfRemoval(List<Member> dead) {
         return dead.stream().sorted(Comparator.comparing(Member::started)).toList();
     }
 
     Planned plan() {
-        var touched = Stream.concat(hosts.stream(), dead.stream().map(Succession::hostOf))
+        var touched = Stream.concat(hosts.stream(), dead.stream().map(Member::address))
                 .toList();
         var left = now.health();
         for (var member : dead) {
@@ -76,8 +71,7 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
     private Planned inPlace(PlanContext later, Member member, Function<Joining, Planned> next) {
         var url = member.peerUrls().getFirst();
         return LostHost.refusal(now, refusals, member)
-                .or(() -> Guard.objection(later.adding(url), later.health(), url)
-                        .map(objection -> refusals.no(objection.why(), objection.remedy())))
+                .or(() -> refusals.checkChange(later.adding(url), later.health(), url))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
                         url.address(),
@@ -90,33 +84,28 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
     }
 
     private Optional<Member> formerlyOn(Address host) {
-        return dead.stream().filter(member -> hostOf(member).equals(host)).findFirst();
+        return dead.stream().filter(member -> member.address().equals(host)).findFirst();
     }
 
     /// Returns the old host of a member that moves, if it can be worked on and holds the member's data or none.
     private Optional<EtcdHost> retired(Member member) {
-        return now.seen().host(hostOf(member)).orElse(null) instanceof HostView.Reached host
-                        && !hosts.contains(hostOf(member))
-                ? host.unit()
-                        .map(unit -> new EtcdHost(host, unit))
-                        .filter(place -> new HostGuards(refusals, now.seen(), place)
-                                .runs(member.peerUrls().getFirst())
-                                .isEmpty())
-                        .filter(_ -> !RemoveMember.sharesItsHost(now, member))
-                : Optional.empty();
+        return now.seen()
+                .host(member.address())
+                .flatMap(EtcdHost::of)
+                .filter(place -> !hosts.contains(place.address()))
+                .filter(place -> new HostGuards(refusals, now.seen(), place)
+                        .runs(member.peerUrls().getFirst())
+                        .isEmpty())
+                .filter(_ -> !RemoveMember.sharesItsHost(now, member));
     }
 
     private Optional<Refusal> cannotRetire(Member member) {
-        if (now.seen().facts(hostOf(member)).map(HostView.Facts::owner).orElse(null)
+        if (now.seen().facts(member.address()).map(HostView.Facts::owner).orElse(null)
                 instanceof HostView.Foreign(var manager)) {
-            return Optional.of(refusals.foreign(hostOf(member), manager));
+            return Optional.of(refusals.foreign(member.address(), manager));
         }
-        return retired(member).flatMap(place -> {
-            var guards = new HostGuards(refusals, now.seen(), place);
-            return guards.unit()
-                    .or(guards::directory)
-                    .or(() -> guards.logOf(member.id(), now.health().id()));
-        });
+        return retired(member)
+                .flatMap(place -> new HostGuards(refusals, now.seen(), place).checkMember(member, now.health()));
     }
 
     private Plan plan(JoiningInTurn turns, List<Joining> joinings) {
@@ -151,9 +140,9 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
     /// The log of etcd 2 cannot be read until its unit is stopped, and a retired one is stopped after the removal.
     private Check expendable(Member member) {
         var isReadable =
-                hosts.contains(hostOf(member)) || (retired(member).isPresent() && now.generation() == Generation.V3);
+                hosts.contains(member.address()) || (retired(member).isPresent() && now.generation() == Generation.V3);
         return isReadable
-                ? new DataCheck.DownWithoutMore(member.id(), hostOf(member))
+                ? new DataCheck.DownWithoutMore(member.id(), member.address())
                 : new ClusterCheck.StillDown(member.id());
     }
 
@@ -173,7 +162,7 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
                 remarks.add(member.where() + " is down: " + why + ".");
             }
             DataGuards.unconfirmed(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
-            if (!hosts.contains(hostOf(member)) && retired(member).isEmpty()) {
+            if (!hosts.contains(member.address()) && retired(member).isEmpty()) {
                 remarks.add("I cannot stop etcd on " + member.where()
                         + " or compare its data. If that host returns, the cluster rejects its old member.");
             }
@@ -186,7 +175,7 @@ record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Ad
             remarks.add("Afterwards put " + String.join(" and ", newcomers)
                     + " into the endpoints of your clients and of my configuration, and take out "
                     + dead.stream()
-                            .filter(member -> !hosts.contains(hostOf(member)))
+                            .filter(member -> !hosts.contains(member.address()))
                             .map(Member::where)
                             .collect(Collectors.joining(" and "))
                     + ".");

@@ -16,13 +16,11 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.BuiltInRunbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -41,20 +39,9 @@ import java.util.Set;
 
 /// Removes a member permanently: a healthy member of a healthy cluster, one that is down, a learner, or one that was
 /// added and never started. Its host is retired if it is reachable; a dead member's host may be gone.
-public final class RemoveMember implements Runbook {
-    @Override
-    public String name() {
-        return "remove-member";
-    }
-
-    @Override
-    public Phrase phrase() {
-        return Phrase.of("remove member X:MEMBER");
-    }
-
-    @Override
-    public String summary() {
-        return "remove a member for good and retire its host";
+public final class RemoveMember extends BuiltInRunbook {
+    public RemoveMember() {
+        super("remove-member", "remove member X:MEMBER", "remove a member for good and retire its host");
     }
 
     /// A healthy member may still hold other data than the others.
@@ -65,37 +52,32 @@ public final class RemoveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> refusal;
-            case Target.One(var member) -> planFor(now, member);
-        });
+        return Plans.withQuorum(ask, seen, now -> now.planForTarget(RemoveMember::planFor));
     }
 
     private static Planned planFor(PlanContext now, Member member) {
         var refusals = new Refusals("I did not plan to remove " + member.where() + ".");
         return new DataGuards(refusals, now)
-                .keeps(member.peerUrls().getFirst().address())
-                .or(() -> Obstacles.defragmenting(member.peerUrls().getFirst().address(), now.seen())
-                        .map(refusals::forCause))
+                .keeps(member.address())
+                .or(() -> Obstacles.defragmenting(member.address(), now.seen()).map(refusals::forCause))
                 .or(() -> guarded(now, refusals, member))
                 .or(() ->
                         now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> switch (now.seen()
-                        .host(member.peerUrls().getFirst().address())
-                        .orElse(null)) {
-                    case HostView.Reached(_, _, var facts)
-                    when facts.owner() instanceof HostView.Foreign(var manager) ->
-                        refusals.foreign(member.peerUrls().getFirst().address(), manager);
-                    case HostView.Reached reached
-                    when reached.unit().isPresent() && !sharesItsHost(now, member) ->
-                        onHost(
-                                now,
-                                refusals,
-                                member,
-                                new EtcdHost(reached, reached.unit().get()));
-                    case null, default -> withoutHost(now, refusals, member);
-                });
+                .orElseGet(() -> planByHost(now, refusals, member));
+    }
+
+    private static Planned planByHost(PlanContext now, Refusals refusals, Member member) {
+        var at = member.address();
+        if (now.seen().facts(at).map(HostView.Facts::owner).orElse(null) instanceof HostView.Foreign(var manager)) {
+            return refusals.foreign(at, manager);
+        }
+        return now.seen()
+                .host(at)
+                .flatMap(EtcdHost::of)
+                .filter(_ -> !sharesItsHost(now, member))
+                .map(place -> onHost(now, refusals, member, place))
+                .orElseGet(() -> withoutHost(now, refusals, member));
     }
 
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Member member) {
@@ -132,11 +114,8 @@ public final class RemoveMember implements Runbook {
     }
 
     private static Optional<Refusal> guarded(ClusterHealth.Clear health, Refusals refusals, Member member) {
-        return Guard.objection(
-                        new Change.RemoveMember(member.id()),
-                        health,
-                        member.peerUrls().getFirst())
-                .map(objection -> refusals.no(objection.why(), objection.remedy()));
+        return refusals.checkChange(
+                new Change.RemoveMember(member.id()), health, member.peerUrls().getFirst());
     }
 
     private static Planned onHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
@@ -144,9 +123,7 @@ public final class RemoveMember implements Runbook {
         return Leftovers.orElse(
                 now,
                 place.address(),
-                () -> guards.unit()
-                        .or(guards::directory)
-                        .or(() -> guards.logOf(member.id(), now.health().id()))
+                () -> guards.checkMember(member, now.health())
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> isElsewhere(guards, member)
                                 ? withoutHost(now, refusals, member)
@@ -160,9 +137,7 @@ public final class RemoveMember implements Runbook {
                 && now.health().members().stream()
                         .filter(now.health()::healthy)
                         .flatMap(other -> now.seen().answeringAs(other.id()).stream())
-                        .anyMatch(view -> view.endpoint()
-                                .address()
-                                .equals(member.peerUrls().getFirst().address()));
+                        .anyMatch(view -> view.endpoint().address().equals(member.address()));
     }
 
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.

@@ -105,7 +105,7 @@ public final class ByHand {
     }
 
     public Refusal remove(PlanContext now, Member member) {
-        var at = member.peerUrls().getFirst().address();
+        var at = member.address();
         ask("save snapshot");
         etcdctl(now, "member remove " + member.id(), "");
         on(at, HandCommands.aside(Stamp.suffix(seen)));
@@ -114,13 +114,13 @@ public final class ByHand {
     }
 
     public Refusal restart(Member member) {
-        on(member.peerUrls().getFirst().address(), "down && " + HandCommands.UP_WITH_DATA);
+        on(member.address(), "down && " + HandCommands.UP_WITH_DATA);
         return commands("Do not start a member that has newer data than the cluster.");
     }
 
     public Refusal restart(List<Member> order) {
         order.forEach(member -> {
-            on(member.peerUrls().getFirst().address(), "down && " + HandCommands.UP_WITH_DATA);
+            on(member.address(), "down && " + HandCommands.UP_WITH_DATA);
             lines.add("Ask me `health`, and go on only when all members are up");
         });
         return commands("I cannot see whether they will come back: ask `certificates` first, and check which etcd is"

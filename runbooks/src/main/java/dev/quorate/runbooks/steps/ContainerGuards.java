@@ -17,7 +17,7 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
     /// Variables of a drop-in would not reach etcd. Flatcar's wrapper passes them on.
     private Optional<Refusal> hidden() {
         var unit = place.unit();
-        var flags = place.host().facts().symptoms().scriptFlags();
+        var flags = place.facts().symptoms().scriptFlags();
         return because(
                 unit.shellText()
                                 .filter(text -> text.matches("(?s).*(docker|podman) .*run .*"))

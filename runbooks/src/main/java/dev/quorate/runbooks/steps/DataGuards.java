@@ -95,7 +95,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
 
     /// Returns what a card must say before it gives up a down member's data that the cluster is not proven to have.
     public static Optional<String> unconfirmed(PlanContext now, Member member) {
-        var host = member.peerUrls().getFirst().address();
+        var host = member.address();
         if (now.health().healthy(member)
                 || now.generation() == Generation.V2
                 || now.seen().holdsOutdatedLog(host)) {

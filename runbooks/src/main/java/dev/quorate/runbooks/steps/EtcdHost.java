@@ -26,32 +26,46 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
         };
     }
 
+    /// Returns empty if the host was not reached, or no unit runs etcd there.
+    public static Optional<EtcdHost> of(HostView view) {
+        return view instanceof HostView.Reached host
+                ? host.unit().map(unit -> new EtcdHost(host, unit))
+                : Optional.empty();
+    }
+
     /// Returns the host of this view if it holds this member's data.
     static Optional<EtcdHost> holding(Optional<HostView> view, MemberId member) {
-        return view.filter(HostView.Reached.class::isInstance)
-                .map(HostView.Reached.class::cast)
-                .filter(host -> host.facts()
-                        .data()
-                        .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> log.member().equals(member))
-                        .isPresent())
-                .flatMap(host -> host.unit().map(unit -> new EtcdHost(host, unit)));
+        return view.flatMap(EtcdHost::of)
+                .filter(place ->
+                        place.wal().filter(log -> log.member().equals(member)).isPresent());
     }
 
     public Address address() {
         return host.address();
     }
 
+    public HostView.Facts facts() {
+        return host.facts();
+    }
+
+    public Optional<HostView.DataDirectory> observedData() {
+        return host.facts().data();
+    }
+
+    /// Returns whose write-ahead log the data directory holds, if it holds one.
+    public Optional<HostView.WalIdentity> wal() {
+        return observedData().flatMap(HostView.DataDirectory::wal);
+    }
+
     /// Returns the data directory. Call it only after the guards have checked that there is one.
     public String data() {
-        return host.facts().data().orElseThrow().path();
+        return observedData().orElseThrow().path();
     }
 
     /// Returns the owner of the data. The directory's owner wins over the unit's user, because a wrapper may drop
     /// privileges.
     public String owner() {
-        return host.facts()
-                .data()
+        return observedData()
                 .map(HostView.DataDirectory::owner)
                 .filter(owner -> !owner.isEmpty())
                 .or(() -> Optional.of(unit.user()).filter(user -> !user.isEmpty()))
@@ -67,10 +81,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     /// that somebody stopped stays stopped.
     boolean comesBack() {
         return !unit.stopped()
-                && host.facts()
-                        .data()
-                        .filter(HostView.DataDirectory::tellsWhoItIs)
-                        .isPresent();
+                && observedData().filter(HostView.DataDirectory::tellsWhoItIs).isPresent();
     }
 
     /// A static pod whose manifest is outside kubelet's folder.

@@ -3,10 +3,12 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Repairs;
@@ -47,6 +49,20 @@ public final class HostGuards {
                 .or(this::masked)
                 .or(this::cannotBeMasked)
                 .or(this::needsReload);
+    }
+
+    /// Checks the unit and the data directory, and that a log there belongs to this member.
+    public Optional<Refusal> checkMember(Member member, ClusterHealth.Clear health) {
+        return unit().or(this::directory).or(() -> logOf(member.id(), health.id()));
+    }
+
+    /// Checks that a start of kubelet would start etcd too.
+    public Optional<Refusal> checkManifest() {
+        return refusals.because(
+                unit.isPod() && !unit.startsAtBoot(),
+                "The manifest of etcd on " + host.address() + " is outside kubelet's folder.",
+                Remedy.beforeAskingAgain("On " + host.address() + ": `systemctl stop kubelet`, then `mv -n "
+                        + Container.PARKED + " " + Container.MANIFEST + "`, which starts nothing."));
     }
 
     /// Checks that the host has space for the cluster's database.

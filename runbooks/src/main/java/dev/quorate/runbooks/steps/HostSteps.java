@@ -2,7 +2,6 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
@@ -84,12 +83,25 @@ public final class HostSteps {
                 30);
     }
 
+    public static Step startEtcd(EtcdHost place, Url peerUrl, Risk risk, Check before, Check after, int waitSeconds) {
+        var at = place.address();
+        var unit = place.unit().name();
+        return new Step(
+                "Start " + unit + " on " + at,
+                risk,
+                at.value(),
+                before,
+                new Action.Start(at, unit, peerUrl),
+                after,
+                new Undo.NotNeeded(),
+                waitSeconds);
+    }
+
     /// A look at undo time decides whether etcd is really started: never next to a cluster that lacks its data.
     private static Undo release(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
-        var hasLog =
-                place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
+        var hasLog = place.wal().isPresent();
         return place.comesBack() || place.isParked()
                 ? new Undo.By(
                         hasLog ? "start etcd on " + at + " again, if that is safe" : "start etcd on " + at + " again",
@@ -110,6 +122,16 @@ public final class HostSteps {
     public static Step setAside(EtcdHost place, String suffix, Risk risk) {
         var at = place.address();
         var data = place.data();
+        var putBack = new Undo.By(
+                "move the data on " + at + " back",
+                List.of(new Action.PutBack(at, data, suffix)),
+                new HostCheck.NothingAside(at, data, suffix));
+        return setAside(place, suffix, risk, putBack);
+    }
+
+    static Step setAside(EtcdHost place, String suffix, Risk risk, Undo undo) {
+        var at = place.address();
+        var data = place.data();
         return new Step(
                 "Move the data in " + data + " aside on " + at,
                 risk,
@@ -117,10 +139,7 @@ public final class HostSteps {
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.SetAside(at, data, suffix),
                 new HostCheck.NoData(at, data),
-                new Undo.By(
-                        "move the data on " + at + " back",
-                        List.of(new Action.PutBack(at, data, suffix)),
-                        new HostCheck.NothingAside(at, data, suffix)),
+                undo,
                 30);
     }
 
@@ -188,16 +207,16 @@ public final class HostSteps {
                 30);
     }
 
-    private static Step unmaskAndCompare(EtcdHost place, Overrides overrides, Check before, Risk risk) {
+    private static Step unmask(EtcdHost place, String titleEnd, Check before, Check after, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Unmask " + unit + " on " + at + " and check its settings",
+                "Unmask " + unit + " on " + at + titleEnd,
                 risk,
                 at.value(),
                 before,
                 new Action.UnmaskAndReload(at, unit),
-                overrides.computed(),
+                after,
                 new Undo.By(
                         "mask " + unit + " on " + at + " again",
                         List.of(new Action.Fence(at, unit)),
@@ -211,26 +230,18 @@ public final class HostSteps {
         var steps = new ArrayList<Step>();
         overrides.companion().ifPresent(file -> steps.add(writeSettings(place, file, risk)));
         steps.add(writeDropIn(place, overrides, risk));
-        steps.add(unmaskAndCompare(place, overrides, before, risk));
+        steps.add(unmask(place, " and check its settings", before, overrides.computed(), risk));
         return steps;
     }
 
     /// Unmasks the unit without any override, and verifies that systemd computes the original settings.
     public static Step unmaskUnchanged(EtcdHost place, Check before, Risk risk) {
-        var at = place.address();
-        var unit = place.unit().name();
-        return new Step(
-                "Unmask " + unit + " on " + at,
-                risk,
-                at.value(),
-                before,
-                new Action.UnmaskAndReload(at, unit),
-                asItWas(place),
-                new Undo.By(
-                        "mask " + unit + " on " + at + " again",
-                        List.of(new Action.Fence(at, unit)),
-                        new HostCheck.Fenced(at, unit)),
-                30);
+        return unmask(place, "", before, asItWas(place), risk);
+    }
+
+    /// Like `unmaskUnchanged`, but the unit stays unmasked if later steps are undone.
+    public static Step unmaskForGood(EtcdHost place, Check before, Risk risk) {
+        return unmaskUnchanged(place, before, risk).forGood();
     }
 
     /// Removes the override and verifies that systemd computes the original settings. `before` is checked first.

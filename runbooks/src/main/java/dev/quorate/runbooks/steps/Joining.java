@@ -53,8 +53,7 @@ public record Joining(
     }
 
     /// Like `toVoterAgain`, for a plan whose way back ends at the removal. The step after it lifts the mask on that
-    /// way,
-    /// so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
+    /// way, so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
     public List<Step> toVoterInItsPlace() {
         var release = new Undo.By(
                 isPod()
@@ -64,20 +63,7 @@ public record Joining(
                         ? List.of(new Action.Disable(at(), unit()), new Action.UnmaskAndStart(at(), unit()))
                         : List.of(new Action.UnmaskAndReload(at(), unit())),
                 new HostCheck.Unmasked(at(), unit()));
-        var steps = new ArrayList<>(toVoter());
-        var aside = steps.getFirst();
-        steps.set(
-                0,
-                new Step(
-                        aside.title(),
-                        aside.risk(),
-                        aside.target(),
-                        aside.before(),
-                        aside.action(),
-                        aside.after(),
-                        release,
-                        aside.waitSeconds()));
-        return steps;
+        return toVoter(HostSteps.setAside(place, suffix, Risk.CHANGING, release));
     }
 
     private boolean learner() {
@@ -148,8 +134,7 @@ public record Joining(
         steps.add(fence(answers()).forGood());
         steps.add(HostSteps.removeDropIn(place, overrides, new HostCheck.Fenced(at(), unit()), Risk.CHANGING));
         overrides.companion().ifPresent(file -> steps.add(HostSteps.removeSettings(place, file, Risk.CHANGING)));
-        steps.add(HostSteps.unmaskUnchanged(place, new HostCheck.DropInGone(at(), overrides.path()), Risk.CHANGING)
-                .forGood());
+        steps.add(HostSteps.unmaskForGood(place, new HostCheck.DropInGone(at(), overrides.path()), Risk.CHANGING));
         steps.add(startAgain("Start " + unit() + " on " + at() + " with its own quota"));
         return steps;
     }
@@ -256,7 +241,7 @@ public record Joining(
     private Step catchUp() {
         return look(
                 "Wait until the learner on " + at() + " has caught up",
-                new ClusterCheck.CaughtUp(peerUrl, Learners.ENTRIES_BEHIND),
+                new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH),
                 3600);
     }
 
@@ -277,7 +262,7 @@ public record Joining(
                 "Promote the learner on " + at() + " to voter",
                 Risk.CHANGING,
                 peerUrl.toString(),
-                new ClusterCheck.CaughtUp(peerUrl, Learners.ENTRIES_BEHIND),
+                new ClusterCheck.CaughtUp(peerUrl, ClusterCheck.CaughtUp.CLOSE_ENOUGH),
                 new Action.Promote(peerUrl),
                 new ClusterCheck.Joined(peerUrl, false),
                 removeAgain(),

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
@@ -23,11 +22,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .or(() -> ByHand.of(now.seen(), refusals)
                         .map(hands -> hands.add(now, address, name.orElse(address.value()))))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.at(
-                        address,
-                        now.seen(),
-                        refusals,
-                        place -> Leftovers.orElse(now, address, () -> on(place, name, plan))));
+                .orElseGet(() -> Leftovers.planOnCleanHost(now, address, refusals, place -> on(place, name, plan)));
     }
 
     private Optional<Refusal> nobodyThere() {
@@ -71,12 +66,9 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                                     BotCommand.replace(new Address(sick.getFirst()), address))));
         }
         var url = now.peerUrlAt(address);
-        var learner = new Learners(now, refusals).forgotten();
-        if (learner.isPresent()) {
-            return learner;
-        }
-        return Guard.objection(now.adding(url), now.health(), url)
-                .map(objection -> refusals.no(objection.why(), objection.remedy()));
+        return new Learners(now, refusals)
+                .forgotten()
+                .or(() -> refusals.checkChange(now.adding(url), now.health(), url));
     }
 
     private Planned on(EtcdHost place, Optional<String> name, Function<Joining, Planned> plan) {
@@ -133,7 +125,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
 
     /// Returns why the host is not a proxy, or empty if it is one.
     public static Optional<String> notAProxy(EtcdHost place) {
-        var data = place.host().facts().data();
+        var data = place.observedData();
         return data.filter(HostView.DataDirectory::hasProxy).isPresent()
                 ? Optional.empty()
                 : Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"

@@ -23,7 +23,6 @@ import java.util.Optional;
 
 /// Advice for a learner that somebody added and never promoted. It is one step away from being a healthy voter.
 public record Learners(PlanContext now, Refusals refusals) {
-    public static final long ENTRIES_BEHIND = ClusterCheck.CaughtUp.CLOSE_ENOUGH;
 
     /// Refuses if there is a learner, and says what to do with it before any member is removed or added.
     public Optional<Refusal> forgotten() {
@@ -44,7 +43,7 @@ public record Learners(PlanContext now, Refusals refusals) {
     }
 
     public static Check inSync(Member learner) {
-        return new ClusterCheck.CaughtUp(learner.peerUrls().getFirst(), ENTRIES_BEHIND);
+        return new ClusterCheck.CaughtUp(learner.peerUrls().getFirst(), ClusterCheck.CaughtUp.CLOSE_ENOUGH);
     }
 
     /// Whoever asks to add or to replace the member on this host wants a voter there. If a learner there has all data,
@@ -65,14 +64,7 @@ public record Learners(PlanContext now, Refusals refusals) {
 
     public static Plan promotion(PlanContext now, Member learner) {
         var healthy = now.health().healthyVoters().size() + 1;
-        var steps = List.of(
-                now.backup(),
-                promote(learner),
-                VerifySteps.that(
-                        now.ask(),
-                        "Verify that " + healthy + " voters are healthy",
-                        new ClusterCheck.HealthyVoters(healthy),
-                        60));
+        var steps = List.of(now.backup(), promote(learner), VerifySteps.votersHealthy(now.ask(), healthy, 60));
         var remarks = new ArrayList<String>();
         now.health().voters().stream()
                 .filter(member -> !now.health().healthy(member))

@@ -22,6 +22,7 @@ import dev.quorate.core.plan.Undo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -37,6 +38,12 @@ public record Leftovers(Ask ask, ClusterState seen) {
         return new Leftovers(now.ask(), now.seen())
                 .plan(List.of(host), Arithmetic.of(now.health()))
                 .orElseGet(otherwise);
+    }
+
+    /// Like `orElse`, and refuses if the host cannot be worked on.
+    public static Planned planOnCleanHost(
+            PlanContext now, Address host, Refusals refusals, Function<EtcdHost, Planned> plan) {
+        return EtcdHost.at(host, now.seen(), refusals, place -> orElse(now, host, () -> plan.apply(place)));
     }
 
     /// There is a plan if a host that the ask `needs` is masked, or if any has our drop-ins. It clears all hosts at

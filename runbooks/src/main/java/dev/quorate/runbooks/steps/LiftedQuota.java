@@ -30,7 +30,7 @@ public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, lon
     /// Returns nothing where the replay cannot come near the quota. `running` is what the members run.
     public static Optional<LiftedQuota> ifNeeded(ClusterState seen, EtcdHost place, Version running, LogReplay replay) {
         var quota = MemberQuota.on(place.address(), seen, Set.of()).bytes();
-        var version = place.host().facts().etcdVersion().orElse(running);
+        var version = place.facts().etcdVersion().orElse(running);
         return Optional.of(new LiftedQuota(place, version, replay, quota)).filter(_ -> replay.canOutgrow(quota));
     }
 
@@ -64,7 +64,7 @@ public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, lon
         var raise =
                 "On " + at + ", raise quota-backend-bytes to at least " + 2 * replay.peakBytes() + ". Then ask again.";
         var needed = DiskSpace.forMember(replay.databaseBytes() + Math.max(0, replay.logBytes() - DiskSpace.LOG_BYTES));
-        var free = place.host().facts().freeBytes();
+        var free = place.facts().freeBytes();
         return refusals.because(
                         !version.hasLearners(),
                         why + "etcd " + version + " has no learners, so I cannot shrink it before it votes.",
@@ -98,7 +98,7 @@ public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, lon
     }
 
     private Optional<String> etcdctl() {
-        var facts = place.host().facts();
+        var facts = place.facts();
         return facts.tools().stream()
                 .filter(tool -> tool.endsWith("/etcdctl"))
                 .filter(tool ->

@@ -92,7 +92,7 @@ public record Overrides(
     private static Made withTime(EtcdHost place, Made made) {
         return made instanceof Fit(var fit)
                         && !place.unit().isPod()
-                        && place.host().facts().symptoms().startSeconds() > 0
+                        && place.facts().symptoms().startSeconds() > 0
                 ? new Fit(new Overrides(
                         fit.path, fit.content + "TimeoutStartSec=infinity\n", fit.companion, fit.computed))
                 : made;

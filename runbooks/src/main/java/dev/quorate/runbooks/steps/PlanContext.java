@@ -19,6 +19,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Remarks;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -29,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,6 +86,14 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         return named.size() == 1 ? named.getFirst() : new Address(target.word());
     }
 
+    /// Makes the plan for the member that X names, or refuses if X does not name exactly one.
+    public Planned planForTarget(BiFunction<PlanContext, Member, Planned> plan) {
+        return switch (ask.target("X").in(health, hostNames())) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) -> plan.apply(this, member);
+        };
+    }
+
     /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.
     public Plan plan(String title, List<HostFocus> places, List<String> words, List<Step> changes) {
         return plan(title, places, Remarks.ofTexts(words), changes);
@@ -117,7 +127,9 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                     .filter(place ->
                             places.stream().noneMatch(one -> one.address().equals(place.address())))
                     .forEach(focus::add);
-            remarks.add(SecondGeneration.ofMembers(version()));
+            remarks.add("etcd " + version()
+                    + " has no snapshots, learners or leadership transfer. So I run `etcdctl backup` on a"
+                    + " member's host, add new members as voters, and stop a leader that has to step down.");
         }
         return new Plan(
                 title,
@@ -239,6 +251,19 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 new ClusterCheck.Leads(leader.id()),
                 new Action.MoveLeader(leader.id(), to.id()),
                 new ClusterCheck.LedByAnother(leader.id()),
+                new Undo.NotNeeded(),
+                30);
+    }
+
+    /// Hands the lead from the present leader to `next`, while as many voters are healthy as now.
+    public Step handOverLead(Member leader, Member next, Check after) {
+        return new Step(
+                "Move leadership from " + leader.where() + " to " + next.where(),
+                Risk.CHANGING,
+                next.where(),
+                new ClusterCheck.HealthyVoters(health.quorum().healthy()),
+                new Action.MoveLeader(leader.id(), next.id()),
+                after,
                 new Undo.NotNeeded(),
                 30);
     }

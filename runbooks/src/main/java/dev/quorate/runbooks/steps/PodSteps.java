@@ -23,8 +23,7 @@ public final class PodSteps {
                 HostSteps.fence(place, risk, serves).forGood(),
                 HostSteps.removeDropIn(place, overrides, fenced, risk),
                 HostSteps.removeSettings(place, overrides.companion().orElseThrow(), risk),
-                HostSteps.unmaskUnchanged(place, new HostCheck.DropInGone(at, overrides.path()), risk)
-                        .forGood(),
+                HostSteps.unmaskForGood(place, new HostCheck.DropInGone(at, overrides.path()), risk),
                 new Step(
                         "Start etcd on " + at + " from its own manifest",
                         risk,

@@ -2,12 +2,15 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
@@ -34,11 +37,11 @@ public record Refusals(String what) {
         return no(why, Remedy.byHand(instead));
     }
 
-    Optional<Refusal> because(boolean holds, String why, Remedy remedy) {
+    public Optional<Refusal> because(boolean holds, String why, Remedy remedy) {
         return holds ? Optional.of(no(why, remedy)) : Optional.empty();
     }
 
-    Optional<Refusal> because(boolean holds, String why, String instead) {
+    public Optional<Refusal> because(boolean holds, String why, String instead) {
         return because(holds, why, Remedy.byHand(instead));
     }
 
@@ -52,6 +55,11 @@ public record Refusals(String what) {
                 unsafe.reason() == StartVerdict.Reason.SETTINGS
                         ? unsafe.remedy().thenAskAgain()
                         : unsafe.remedy());
+    }
+
+    /// Refuses if the [Guard] objects to this change of the member at `peerUrl`.
+    public Optional<Refusal> checkChange(Change change, ClusterHealth.Clear health, Url peerUrl) {
+        return Guard.objection(change, health, peerUrl).map(objection -> no(objection.why(), objection.remedy()));
     }
 
     public Refusal forCause(Finding cause) {

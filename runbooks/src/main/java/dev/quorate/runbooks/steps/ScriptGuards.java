@@ -61,7 +61,7 @@ record ScriptGuards(Refusals refusals, EtcdHost place) {
     }
 
     private Stream<String> words() {
-        return place.host().facts().symptoms().scriptFlags().stream();
+        return place.facts().symptoms().scriptFlags().stream();
     }
 
     private static String assignment(String variable) {

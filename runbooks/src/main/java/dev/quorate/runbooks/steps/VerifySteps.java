@@ -28,6 +28,15 @@ public final class VerifySteps {
         return that(ask, allHealthy(voters), new RecoveryCheck.AllBack(voters), 60);
     }
 
+    /// Verifies that at least this many voters are healthy.
+    public static Step votersHealthy(Ask ask, int voters, int waitSeconds) {
+        return that(
+                ask,
+                "Verify that " + voters + " voters are healthy",
+                new ClusterCheck.HealthyVoters(voters),
+                waitSeconds);
+    }
+
     private static String allHealthy(int voters) {
         return switch (voters) {
             case 1 -> "Verify that the only voter is healthy";
