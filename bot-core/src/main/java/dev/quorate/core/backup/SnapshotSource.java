@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Hashes;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdReader;
@@ -54,7 +54,7 @@ public final class SnapshotSource {
 
     /// Adds the hashes of the voters that `isAsked` allows when their turn comes.
     ClusterState withHashes(ClusterState seen, Predicate<Url> isAsked, Clock clock) throws InterruptedException {
-        return new Hashes(new Sparing(etcd, isAsked), Optional.empty(), clock).in(seen);
+        return new Observer(clock).addHashes(new Sparing(etcd, isAsked), seen);
     }
 
     private record Sparing(EtcdReader etcd, Predicate<Url> isAsked) implements ForwardingEtcdReader {

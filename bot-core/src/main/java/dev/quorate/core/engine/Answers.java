@@ -12,7 +12,9 @@ import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -147,12 +149,10 @@ final class Answers {
         switch (rooms.find(incoming, question.cluster())) {
             case Rooms.No(var refusal) -> notifier.tell(incoming.place(), new Notice.Refused(refusal));
             case Rooms.One(var queue) -> {
-                var seen = new UpgradeLook(queue.cluster(), clock)
-                        .at(to.get(), waitNotice -> whisper(incoming, waitNotice));
-                say(
-                        incoming,
-                        UpgradeText.of(seen.state(), to.get(), seen.answer()),
-                        List.of(seen.state().at()));
+                var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
+                var answer = new UpgradeLook(queue.cluster().etcd())
+                        .checkUpgrade(seen, to.get(), text -> whisper(incoming, text));
+                say(incoming, UpgradeText.of(seen, to.get(), answer), List.of(seen.at()));
             }
         }
     }
@@ -234,8 +234,9 @@ final class Answers {
                 .filter(queue -> queue.taken().isEmpty())
                 .map(RunQueue::cluster)
                 .toList();
-        return Observer.lookAtAll(free, clock, Repairs::leftIn).stream()
-                .flatMap(List::stream)
+        var observer = new Observer(clock);
+        return BatchRunner.each(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
+                .flatMap(seen -> Repairs.leftIn(seen).stream())
                 .toList();
     }
 

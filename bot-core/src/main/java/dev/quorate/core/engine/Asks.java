@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterState;
@@ -10,16 +11,13 @@ import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.ProvenRestore;
-import dev.quorate.core.observe.PlanningFacts;
-import dev.quorate.core.observe.RestoreTools;
-import dev.quorate.core.observe.Trials;
-import dev.quorate.core.plan.Ask;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
@@ -32,33 +30,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
-final class Asks {
-    private final Parts parts;
-    private final Planning planning;
-    private final Rooms rooms;
-    private final Doubles doubles;
-    private final Ledger ledger;
-    private final Notifier notifier;
-    private final EndpointChooser endpointChooser;
-    private final NamedSnapshots snapshots;
-
-    Asks(Parts parts, Rooms rooms, Doubles doubles, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
-        this.parts = parts;
-        planning = new Planning(parts.runbooks());
-        this.rooms = rooms;
-        this.doubles = doubles;
-        this.ledger = ledger;
-        this.notifier = notifier;
-        this.endpointChooser = endpointChooser;
-        snapshots = new NamedSnapshots(notifier);
-    }
-
-    NamedSnapshots snapshots() {
-        return snapshots;
-    }
+record Asks(
+        Planning planning,
+        Rooms rooms,
+        Doubles duplicates,
+        Ledger ledger,
+        Notifier notifier,
+        EndpointChooser endpointChooser,
+        NamedSnapshots snapshots,
+        People people,
+        Policy policy,
+        Store store,
+        Clock clock) {
 
     void ask(Incoming incoming, ParsedCommand.Wanted wanted) throws InterruptedException {
-        var person = parts.people().whois(incoming.account());
+        var person = people.whois(incoming.account());
         if (person.isEmpty() && !wanted.preview()) {
             notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
             return;
@@ -81,12 +67,8 @@ final class Asks {
             tell(incoming, refusal);
             return;
         }
-        var attempt = plan(
-                wanted,
-                person.map(Person::name).orElse("nobody"),
-                queue,
-                facts(queue).look(planning.runbook(wanted)));
-        var denials = new EarlierDenials(ledger, parts.clock());
+        var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue);
+        var denials = new EarlierDenials(ledger, clock);
         switch (supplied.on(attempt.planned())) {
             case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
@@ -97,7 +79,7 @@ final class Asks {
     private synchronized void propose(Incoming incoming, Plan plan, RunQueue queue) {
         ledger.open(queue.name()).stream()
                 .filter(run -> run.state() == RunState.WAITING
-                        && run.request().isOpen(parts.clock().now())
+                        && run.request().isOpen(clock.now())
                         && isSame(run.request().plan(), plan))
                 .filter(run -> run.places().stream()
                         .anyMatch(place -> place.room().equals(incoming.place().room())))
@@ -114,14 +96,10 @@ final class Asks {
         return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
     }
 
-    private PlanningFacts facts(RunQueue queue) {
-        return new PlanningFacts(queue.cluster(), parts.clock());
-    }
-
     private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
 
         var seen = OpenRuns.in(look, ledger);
-        var advisor = new Advisor(planning.of(facts(queue), PlanningFacts.Effort.LIGHT), seen);
+        var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
         var advice = advisor.advice();
         var findings = advice.findings().stream()
                 .filter(Finding::matters)
@@ -132,58 +110,25 @@ final class Asks {
                 new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
     }
 
-    /// `seen` is the look with all that was read for the runbook.
-    private record Attempt(Planned planned, ClusterState seen) {}
-
-    private Attempt plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)
+    private RequestPlanner.Attempt plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue)
             throws InterruptedException {
-        var runbook = planning.runbook(wanted);
-
+        var planner = new RequestPlanner(planning, queue.cluster(), store.disk(), clock);
+        var seen = planner.observe(wanted);
         if (!wanted.preview()) {
-            doubles.compare(queue, seen.fingerprint());
-            var taken = doubles.taken(queue, seen.fingerprint());
-            if (taken.isPresent()) {
-                return new Attempt(taken.get(), seen);
+            duplicates.compare(queue, seen.fingerprint());
+            var busy = duplicates.taken(queue, seen.fingerprint());
+            if (busy.isPresent()) {
+                return new RequestPlanner.Attempt(busy.get(), seen);
             }
         }
-        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
+        var withPast = new FurthestSeen(store.sightings(), ledger.lineages())
                 .in(seen.with(snapshots.state(queue.name())), queue.cluster().inventory());
-        var objection = Planning.objection(runbook, queue.cluster().inventory(), remembered);
-        if (objection.isPresent()) {
-            return new Attempt(objection.get(), remembered);
-        }
-        var ask = new Ask(
-                wanted.runbook(),
-                queue.name(),
-                new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
-                wanted.reason(),
-                asker);
-        var hashed = facts(queue).completed(runbook, remembered);
-        var planned = AnotherCluster.unlessForAnother(
-                new RestoreTools(queue.cluster().hosts()).plan(look -> runbook.plan(ask, look), hashed), remembered);
-        var tried = planned instanceof Plan plan
-                ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
-                        .of(plan, 1, seen)
-                        .decide(new ProvenRestore(seen)
-                                .on(new PlanCauses(
-                                                runbook,
-                                                hashed,
-                                                planning.of(queue.cluster().inventory()))
-                                        .on(plan)))
-                : planned;
-        return new Attempt(
-                tried instanceof Plan plan && !wanted.preview()
-                        ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
-                        : tried,
-                hashed);
+        return planner.plan(wanted, asker, seen, withPast);
     }
 
     private void preview(Incoming incoming, Plan plan) {
         var proposed = new Entry(
-                new RunId("preview"),
-                1,
-                parts.clock().now(),
-                new RunEvent.Proposed(request(plan, incoming), incoming.place()));
+                new RunId("preview"), 1, clock.now(), new RunEvent.Proposed(request(plan, incoming), incoming.place()));
         var progress = Progress.of(List.of(proposed));
         notifier.tell(incoming.place(), new Notice.PlanPreviewed(Card.of(progress, endpointChooser.via(progress))));
     }
@@ -196,15 +141,15 @@ final class Asks {
     }
 
     private Request request(Plan plan, Incoming incoming) {
-        var clock = parts.clock();
+
         var accounts = Stream.concat(
                         Stream.of(incoming.account()),
-                        parts.people().accounts(plan.ask().asker()).stream()
+                        people.accounts(plan.ask().asker()).stream()
                                 .sorted(Comparator.comparing(People.Account::toString)))
                 .map(People.Account::toString)
                 .distinct()
                 .toList();
-        return Request.of(plan, parts.policy(), clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
+        return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
     }
 
     private void tell(Incoming incoming, Refusal refusal) {

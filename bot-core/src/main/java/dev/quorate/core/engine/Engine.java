@@ -10,8 +10,8 @@ import dev.quorate.core.command.Offer;
 import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -61,7 +61,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Ledger ledger;
     private final Rooms rooms;
     private final Votes votes;
-    private final Asks asks;
+    private final NamedSnapshots snapshots;
     private final People people;
     private final Dispatch dispatch;
     private final Throttle throttle;
@@ -107,11 +107,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var doubles = new Doubles(rooms, ledger, clock);
         votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
         people = parts.people();
-        asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
+        snapshots = new NamedSnapshots(notifier);
         var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
         UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
                 furthest.in(
-                        seen.with(asks.snapshots().state(seen.name())),
+                        seen.with(snapshots.state(seen.name())),
                         rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
                 ledger);
         var notebook = new Notebook(parts.store().outbox());
@@ -127,7 +127,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 watching,
                 new Surroundings(
                         remembering,
-                        name -> asks.snapshots().state(name),
+                        snapshots::state,
                         name -> OpenRuns.of(name, ledger),
                         name -> rooms.queue(name).orElseThrow().plannedEffects(),
                         planning::of,
@@ -138,8 +138,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 quiets,
                 incidents,
                 paging);
-        var checkups =
-                new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);
+        UnaryOperator<ClusterState> withHistory =
+                seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
         page = new PageLinks(rooms, people, approverCheck, notifier);
         dispatch = new Dispatch(
                 new Guide(grammar, rooms, ledger, notifier),
@@ -157,12 +157,23 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         watch,
                         page,
                         new IncidentLookup(parts.store().incidents(), rooms, ledger)),
-                new Inquiries(parts, rooms, notifier, checkups),
-                asks,
+                new Inquiries(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
+                new Asks(
+                        planning,
+                        rooms,
+                        doubles,
+                        ledger,
+                        notifier,
+                        endpointChooser,
+                        snapshots,
+                        people,
+                        parts.policy(),
+                        parts.store(),
+                        clock),
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,
                 new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock),
-                new Quieting(parts, rooms, ledger, notifier, watch, quiets),
+                new Quieting(rooms, ledger, notifier, people, parts.policy(), watch, quiets, clock),
                 new Acknowledgements(people, rooms, notifier, watch));
         recovery = new Recovery(rooms, ledger, votes, parts.policy(), expiry, clock);
     }
@@ -172,7 +183,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         parts.clusters()
                 .forEach(cluster -> queues.put(
                         cluster.inventory().name(),
-                        new RunQueue(cluster, ledger, approverCheck, parts.store(), planning, clock, goingDown::get)));
+                        new RunQueue(
+                                cluster, ledger, approverCheck, parts.store(), planning::of, clock, goingDown::get)));
         return queues;
     }
 
@@ -227,17 +239,16 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Looks at every cluster once, so that the first ask does not wait for class loading, handshakes and logins.
     /// Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> warmUp() throws InterruptedException {
-        return Observer.firstLooks(
-                        rooms.queues().stream().map(RunQueue::cluster).toList(), clock)
-                .stream()
-                .map(StateLine::of)
-                .toList();
+        return new Observer(clock)
+                .observeAtStart(rooms.queues().stream().map(RunQueue::cluster).toList()).stream()
+                        .map(StateLine::of)
+                        .toList();
     }
 
     /// Looks once at every endpoint of the first cluster, without reporting the result.
     public void lookAtEndpoints() throws InterruptedException {
         for (var queue : rooms.queues().stream().limit(1).toList()) {
-            new Observer(queue.cluster(), clock).lookAtEndpoints();
+            new Observer(clock).observe(queue.cluster(), Purpose.POLL);
         }
     }
 
@@ -325,7 +336,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 (cluster, text) -> rooms.queue(cluster).stream()
                         .flatMap(queue -> queue.cluster().inventory().rooms().stream())
                         .forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)))));
-        asks.snapshots().from(keeper);
+        snapshots.from(keeper);
         return keeper;
     }
 

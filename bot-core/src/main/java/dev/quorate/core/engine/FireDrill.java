@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.RestoreTools;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Ask;
@@ -77,7 +77,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
     private record Supposed(Repair repair, Optional<Member> member, ClusterState look) {}
 
     public ClusterState look(Watched cluster) throws InterruptedException {
-        return new Observer(cluster, clock).look(List.of());
+        return new Observer(clock).observe(cluster, Purpose.DECISION);
     }
 
     /// `lineage` is what the record knows of the cluster's ids, if it can be read.

@@ -81,11 +81,9 @@ final class GatedStarts implements ActionExecutor.Gate {
             return Optional.empty();
         }
         var read = withPast.apply(looks.withAllData(seen));
-        var verdict = StartGate.verdict(
-                start,
-                start.backup()
-                        .map(path -> looks.withBackup(start.host(), path, read))
-                        .orElse(read));
+        var copy = start.backup();
+        var verdict =
+                StartGate.verdict(start, copy.isPresent() ? looks.withBackup(start.host(), copy.get(), read) : read);
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
             case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());

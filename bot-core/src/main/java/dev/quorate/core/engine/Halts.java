@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -14,7 +15,14 @@ import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.LogQuote;
 import dev.quorate.core.notice.Sentences;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Entry;
@@ -23,13 +31,21 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
 /// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
 /// an undo.
-record Halts(RunId run, Ledger ledger, HaltDiagnosis diagnosis) {
+record Halts(
+        RunId run,
+        Ledger ledger,
+        ClusterReader cluster,
+        FurthestSeen past,
+        Function<Inventory, Planner> planners,
+        Clock clock) {
     private static final int MOST_FINDINGS = 2;
 
     /// How the record shows that a run has taken itself back.
@@ -150,7 +166,14 @@ record Halts(RunId run, Ledger ledger, HaltDiagnosis diagnosis) {
     /// out if it is the order that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var halting = OpenRuns.halting(progress, retryCanWork, ledger);
-        var advice = diagnosis.of(seen, halting);
+        // The advisor gets the stored data and the past that `diagnose` has too.
+        var read = new Observer(clock)
+                .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
+        var known = past.recall(read, cluster.inventory());
+        var advice = new Advisor(
+                        planners.apply(cluster.inventory()),
+                        known.with(known.exam().beside(List.of(halting))))
+                .advice();
         var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isOwnRun(finding)

@@ -9,37 +9,31 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Checkups;
-import dev.quorate.core.observe.PlanningFacts;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
 import dev.quorate.core.question.RecoverySource;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
-final class Inquiries {
-
-    private final Parts parts;
-    private final Rooms rooms;
-
-    private final Notifier notifier;
-    private final Checkups checkups;
-    private final Planning planning;
-
-    Inquiries(Parts parts, Rooms rooms, Notifier notifier, Checkups checkups) {
-        this.parts = parts;
-        this.rooms = rooms;
-
-        this.notifier = notifier;
-        this.checkups = checkups;
-        planning = new Planning(parts.runbooks());
-    }
+record Inquiries(
+        Planning planning,
+        Rooms rooms,
+        Notifier notifier,
+        People people,
+        Observer observer,
+        UnaryOperator<ClusterState> addPast,
+        Clock clock) {
 
     void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
         if (inquiry.question().isConfidential()
-                && parts.people().whois(incoming.account()).isEmpty()) {
+                && people.whois(incoming.account()).isEmpty()) {
             var unknown = UnknownAccounts.refusal(incoming.account());
             notifier.tell(
                     incoming.place(),
@@ -60,8 +54,8 @@ final class Inquiries {
 
     private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
         var question = inquiry.question();
-        var seen = checkups.at(cluster, question.details());
-        var planner = planning.of(new PlanningFacts(cluster, parts.clock()), question);
+        var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
+        var planner = planning.forAnswer(cluster, clock, question);
         if (question instanceof RecoverySource source) {
             var advice = new Advisor(planner, seen).advice();
             var findings = advice.findings().stream()
@@ -76,14 +70,14 @@ final class Inquiries {
         var member = new TypedNames(cluster.names(), seen).inQuestion(inquiry.member());
         tell(incoming, question, question.answer(member, seen, planner), seen);
         if (question.samplesTwice()) {
-            var later = checkups.again(cluster, seen);
+            var later = observer.observe(cluster, new Purpose.SecondSample(seen));
             question.followUp(member, seen, later, planner)
                     .ifPresent(report -> tell(incoming, question, report, later));
         }
     }
 
     private void tell(Incoming incoming, Question question, Report report, ClusterState seen) {
-        var allowed = parts.people().whois(incoming.account()).isPresent() ? report : report.withoutLogs();
+        var allowed = people.whois(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()
                         .map(command -> command + " on " + seen.name())

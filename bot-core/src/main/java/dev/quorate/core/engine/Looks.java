@@ -7,21 +7,23 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.AbsentHosts;
-import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Manages the looks while a plan runs: when to take a new one, which hosts to visit, and when to reuse the
@@ -43,8 +45,7 @@ final class Looks implements AutoCloseable {
     private final Plan plan;
     private final AbsentHosts absent;
     private final Observer observer;
-    private final DetailedLook closer;
-    private final Writes writes;
+    private final EtcdPort etcd;
     private final Clock clock;
     /// The host of the step under way, or of the last one that had one.
     private Optional<HostFocus> focus;
@@ -71,9 +72,8 @@ final class Looks implements AutoCloseable {
     Looks(Plan plan, Watched cluster, Clock clock) {
         this.plan = plan;
         this.absent = new AbsentHosts(cluster, clock);
-        this.observer = new Observer(absent, clock);
-        this.closer = new DetailedLook(absent, clock);
-        this.writes = new Writes(cluster.etcd());
+        this.observer = new Observer(clock);
+        this.etcd = cluster.etcd();
         this.clock = clock;
         this.focus = plan.focus().stream().findFirst();
     }
@@ -121,21 +121,26 @@ final class Looks implements AutoCloseable {
     }
 
     private ClusterState closer(ClusterState seen) throws InterruptedException {
-        return step.isPresent() ? closer.at(step.get(), focus, seen, writes) : seen;
+        return step.isPresent()
+                ? observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, etcd))
+                : seen;
     }
 
     /// Adds the data of all members that do not serve.
     ClusterState withAllData(ClusterState seen) throws InterruptedException {
-        return closer.atAllLogs(seen);
+        return observer.observe(absent, new Purpose.StartCheck(seen));
     }
 
-    ClusterState withBackup(Address host, String path, ClusterState seen) {
-        return closer.atBackup(host, path, seen);
+    ClusterState withBackup(Address host, String path, ClusterState seen) throws InterruptedException {
+        return observer.observe(absent, new Purpose.SetAsideData(seen, host, path));
     }
 
     /// Adds to the look the data on this step's host, which is read while nothing runs there.
-    ClusterState atData(ClusterState seen) {
-        return focus.map(host -> closer.atData(host, seen)).orElse(seen);
+    ClusterState atData(ClusterState seen) throws InterruptedException {
+        return focus.isPresent()
+                ? observer.observe(
+                        absent, new Purpose.HostData(seen, focus.get().address()))
+                : seen;
     }
 
     /// A poll may notice a host's return a few seconds late, which is too late for these steps.
@@ -211,7 +216,9 @@ final class Looks implements AutoCloseable {
         }
         var visit = hostTouched || !isWithin(FRESH, visited.get(host.address()));
         began = clock.elapsed();
-        var seen = observer.lookAgain(host, visit, plan.focus(), known);
+        var hosts = Stream.concat(Stream.of(host), plan.focus().stream()).toList();
+        var seen =
+                observer.observe(absent, new Purpose.Refresh(known, hosts, visit ? Set.of(host.address()) : Set.of()));
         if (visit) {
             visited.put(host.address(), clock.elapsed());
         }
@@ -224,12 +231,12 @@ final class Looks implements AutoCloseable {
             return kept(known.with(after.view()), true);
         }
         began = after.at();
-        return kept(observer.lookAround(after.view(), plan.focus(), known), true);
+        return kept(observer.observe(absent, new Purpose.AfterAction(known, plan.focus(), after.view())), true);
     }
 
     ClusterState atAll() throws InterruptedException {
         began = clock.elapsed();
-        var seen = observer.look(plan.focus());
+        var seen = observer.observe(absent, new Purpose.Decision(plan.focus()));
         absent.startPolling(lostHosts(), seen);
         seen.hosts().forEach(host -> visited.put(host.address(), clock.elapsed()));
         return kept(seen, true);

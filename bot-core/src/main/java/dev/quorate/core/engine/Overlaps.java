@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
@@ -34,11 +35,12 @@ public record Overlaps(Clock clock) {
     }
 
     Overlap between(Watched one, Watched other) throws InterruptedException {
-        var first = entry(one, new Observer(one, clock).look(List.of()));
-        var second = entry(other, new Observer(other, clock).look(List.of()));
+        var observer = new Observer(clock);
+        var first = entry(one, observer.observe(one, Purpose.DECISION));
+        var second = entry(other, observer.observe(other, Purpose.DECISION));
         var overlap = Overlap.of(first, second);
         return overlap instanceof Overlap.Unsure
-                        && Overlap.diverge(first.seen(), second.seen(), new Observer(one, clock).lookAtEndpoints())
+                        && Overlap.diverge(first.seen(), second.seen(), observer.observe(one, Purpose.POLL))
                 ? new Overlap.Apart()
                 : overlap;
     }
@@ -79,7 +81,7 @@ public record Overlaps(Clock clock) {
         var wanted = pairs.stream().filter(Pair::isUnsure).map(side).collect(Collectors.toSet());
         return BatchRunner.each(
                         all.stream().filter(one -> wanted.contains(one.name())).toList(),
-                        one -> new Observer(one.cluster(), clock).lookAtEndpoints())
+                        one -> new Observer(clock).observe(one.cluster(), Purpose.POLL))
                 .stream()
                 .collect(Collectors.toMap(ClusterState::name, seen -> seen));
     }

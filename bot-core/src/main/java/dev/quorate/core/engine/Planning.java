@@ -8,21 +8,22 @@ import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.finding.Question;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.PlanningFacts;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
 
 /// What is decided about an ask from a look alone, for a person's ask and for the advisor's alike.
-public final class Planning {
-
-    private final List<Runbook> runbooks;
-
-    public Planning(List<Runbook> runbooks) {
-        this.runbooks = List.copyOf(runbooks);
+public record Planning(List<Runbook> runbooks) {
+    public Planning {
+        runbooks = List.copyOf(runbooks);
     }
 
     /// Returns a planner for advice that reads nothing. The watch uses it, so that no read delays a call.
@@ -31,16 +32,19 @@ public final class Planning {
     }
 
     /// Returns a planner for the advice in one answer. It reads the facts that a runbook asks for.
+    public Planner forAdvice(ClusterReader cluster, Clock clock, Purpose.Effort effort) {
+        AdvicePlanner.Reader reader = (runbook, seen) ->
+                new Observer(clock).observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
+        return new AdvicePlanner(runbooks, cluster.inventory(), Optional.of(reader));
+    }
+
     public Planner of(PlanningFacts facts, PlanningFacts.Effort effort) {
-        return new AdvicePlanner(
-                runbooks,
-                facts.cluster().inventory(),
-                Optional.of((runbook, seen) -> facts.forAdvice(runbook, seen, effort)));
+        return forAdvice(facts.cluster(), facts.clock(), Purpose.Effort.valueOf(effort.name()));
     }
 
     /// A question that takes its time for a second sample also takes it for its advice.
-    public Planner of(PlanningFacts facts, Question question) {
-        return of(facts, question.samplesTwice() ? PlanningFacts.Effort.FULL : PlanningFacts.Effort.LIGHT);
+    public Planner forAnswer(ClusterReader cluster, Clock clock, Question question) {
+        return forAdvice(cluster, clock, question.samplesTwice() ? Purpose.Effort.FULL : Purpose.Effort.LIGHT);
     }
 
     static boolean hasNoLogin(HostView host) {

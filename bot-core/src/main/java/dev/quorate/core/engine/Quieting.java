@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Origin;
+import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
@@ -17,7 +18,9 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Quiets;
 import dev.quorate.core.watch.Watch;
@@ -30,10 +33,18 @@ import java.util.TreeMap;
 
 /// `quiet`. It changes no cluster, so one listed person is enough. It enters the record as a plan that is done at once,
 /// and is sealed, listed and exported like any other.
-record Quieting(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, Watch watch, Quiets quiets) {
+record Quieting(
+        Rooms rooms,
+        Ledger ledger,
+        Notifier notifier,
+        People people,
+        Policy policy,
+        Watch watch,
+        Quiets quiets,
+        Clock clock) {
 
     void answer(Incoming incoming, ParsedCommand.Quiet quiet) {
-        var person = parts.people().whois(incoming.account());
+        var person = people.whois(incoming.account());
         if (person.isEmpty()) {
             notifier.refuse(incoming, UnknownAccounts.refusal(incoming.account()));
             return;
@@ -70,7 +81,7 @@ record Quieting(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, Watc
 
     private void keep(Incoming incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
         var cluster = queue.name();
-        var now = parts.clock().now();
+        var now = clock.now();
         var until = now.plus(quiet.time());
         var ends = quiet.time().isZero();
         var title =
@@ -83,7 +94,7 @@ record Quieting(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, Watc
         var ask = new Ask(Quiets.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
         ledger.note(
-                Request.of(plan(title, ask, now), parts.policy(), now, origin),
+                Request.of(plan(title, ask, now), policy, now, origin),
                 incoming.place(),
                 title + ". This needs no approval, and changes nothing in etcd.");
         quiets.set(cluster, until);

@@ -162,7 +162,8 @@ final class Reboots {
                 && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
             return Optional.empty();
         }
-        var objection = why(Reboot.before(progress, repeat.before(), seen)).or(() -> keeps(progress, repeat, seen));
+        var unmet = why(Reboot.before(progress, repeat.before(), seen));
+        var objection = unmet.isPresent() ? unmet : keeps(progress, repeat, seen);
         if (objection.isPresent()) {
             return objection;
         }
@@ -190,7 +191,8 @@ final class Reboots {
 
     /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd
     /// that started by itself in the emptied directory may have founded a cluster and served clients.
-    private Optional<String> keeps(Progress progress, Reboot.Repeat repeat, ClusterState seen) {
+    private Optional<String> keeps(Progress progress, Reboot.Repeat repeat, ClusterState seen)
+            throws InterruptedException {
         if (repeat.action().effects().quorum() instanceof Change.Guarded || stopsListedMember(progress, repeat, seen)) {
             return new StepAttempt(plan, Mark.forward(repeat.step())).objection(seen);
         }

@@ -3,31 +3,18 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RecheckText;
+import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Progress;
-import java.time.Duration;
 import java.util.List;
 
 /// Rechecks a plan for somebody who is about to decide on it, exactly as the runner will: with the same hosts, the
 /// same waiting time and the same criteria.
-final class Rechecks {
-    /// How long a difference may last before it counts as real. It may be an election, or a unit between two states.
-    static final Duration SETTLE = Duration.ofSeconds(5);
-
-    private final Rooms rooms;
-    private final Ledger ledger;
-    private final Notifier notifier;
-    private final Clock clock;
-
-    Rechecks(Rooms rooms, Ledger ledger, Notifier notifier, Clock clock) {
-        this.rooms = rooms;
-        this.ledger = ledger;
-        this.notifier = notifier;
-        this.clock = clock;
-    }
+record Rechecks(Rooms rooms, Ledger ledger, Notifier notifier, Clock clock) {
 
     void recheck(Incoming incoming, String plan) throws InterruptedException {
         var here = ledger.named(plan, rooms.clusters(incoming));
@@ -37,20 +24,21 @@ final class Rechecks {
         }
         var run = here.getFirst();
         var queue = rooms.queue(run.request().plan().ask().cluster()).orElseThrow();
-        var seen = settled(run, new Observer(queue.cluster(), clock));
+        var seen = settled(run, queue.cluster());
         notifier.tell(
                 incoming.place(),
                 new Notice.Answered(RecheckText.of(run, seen, clock.now())),
                 List.of(seen.at(), run.request().expires()));
     }
 
-    private ClusterState settled(Progress run, Observer observer) throws InterruptedException {
-        var wait = new Polling(clock, SETTLE);
-        var focus = run.request().plan().focus();
-        var seen = observer.look(focus);
+    private ClusterState settled(Progress run, ClusterReader cluster) throws InterruptedException {
+        var wait = new Polling(clock, StepRunner.SETTLE);
+        var observer = new Observer(clock);
+        var purpose = new Purpose.Decision(run.request().plan().focus());
+        var seen = observer.observe(cluster, purpose);
         while (!Drift.of(run, seen.fingerprint()).isEmpty() && wait.more()) {
             wait.pause();
-            seen = observer.look(focus);
+            seen = observer.observe(cluster, purpose);
         }
         return seen;
     }

@@ -4,8 +4,10 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +36,7 @@ final class RunQueue {
     private final Ledger ledger;
     private final ApproverCheck approverCheck;
     private final Store store;
-    private final Planning planning;
+    private final Function<Inventory, Planner> planners;
     private final Clock clock;
     private final BooleanSupplier goingDown;
     private volatile Optional<Thread> runnerThread = Optional.empty();
@@ -45,7 +48,7 @@ final class RunQueue {
             Ledger ledger,
             ApproverCheck approverCheck,
             Store store,
-            Planning planning,
+            Function<Inventory, Planner> planners,
             Clock clock,
             BooleanSupplier goingDown) {
         seen = new LastSeen(cluster.etcd());
@@ -53,7 +56,7 @@ final class RunQueue {
         this.ledger = ledger;
         this.approverCheck = approverCheck;
         this.store = store;
-        this.planning = planning;
+        this.planners = planners;
         this.clock = clock;
         this.goingDown = goingDown;
         this.begun = clock.elapsed();
@@ -151,7 +154,7 @@ final class RunQueue {
 
     /// Runs the plan in a thread of its own.
     synchronized void execute(Permit permit, RunId run) {
-        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, planning, clock, goingDown);
+        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, planners, clock, goingDown);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
             cluster.names().hold(planned);

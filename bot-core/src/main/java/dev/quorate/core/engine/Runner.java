@@ -6,12 +6,14 @@ import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
-import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.StoredData;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Mark;
@@ -21,7 +23,9 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +53,7 @@ final class Runner {
             Ledger ledger,
             ApproverCheck approverCheck,
             Store store,
-            Planning planning,
+            Function<Inventory, Planner> planners,
             Clock clock,
             BooleanSupplier goingDown) {
         this.permit = permit;
@@ -60,12 +64,7 @@ final class Runner {
         this.clock = clock;
         this.goingDown = goingDown;
         this.halts = new Halts(
-                run,
-                ledger,
-                new HaltDiagnosis(
-                        new DetailedLook(cluster, clock),
-                        new FurthestSeen(store.sightings(), ledger.lineages()),
-                        planning));
+                run, ledger, cluster, new FurthestSeen(store.sightings(), ledger.lineages()), planners, clock);
         this.steps = new StepRunner(permit.plan(), run, cluster, ledger, store, halts, clock, goingDown);
     }
 
@@ -188,8 +187,8 @@ final class Runner {
     }
 
     private ClusterState withData() throws InterruptedException {
-        return new StoredData(cluster, clock)
-                .in(new Observer(cluster, clock).look(permit.plan().focus()));
+        return new Observer(clock)
+                .observe(cluster, new Purpose.Decision(permit.plan().focus()), Set.of(Detail.ALL_STORED_DATA));
     }
 
     /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a majority

@@ -18,7 +18,9 @@ record SnapshotSpace(Disk disk) {
     /// Returns the plan, or a refusal if the snapshot would leave the record less than half the space that a run needs
     /// to start.
     Planned checked(Plan plan, ClusterState seen) {
-        return plan.steps().stream().anyMatch(SnapshotSpace::saves) ? fitting(plan, databaseBytes(seen)) : plan;
+        return plan.steps().stream().anyMatch(SnapshotSpace::saves)
+                ? fitting(plan, TransferReport.databaseBytes(seen))
+                : plan;
     }
 
     private Planned fitting(Plan plan, long bytes) {
@@ -54,12 +56,5 @@ record SnapshotSpace(Disk disk) {
                 "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only " + room.text()
                         + "; my record needs " + ((room.neededBytes() / 2) >> MIB) + " MiB of them.",
                 "Make room there, for instance by moving old snapshots to another disk, then ask again.");
-    }
-
-    static long databaseBytes(ClusterState seen) {
-        return seen.answered().stream()
-                .mapToLong(view -> view.status().dbBytes())
-                .max()
-                .orElse(0);
     }
 }

@@ -36,6 +36,10 @@ import java.util.stream.Stream;
 /// Executes one step at a time: look, check, record the intention, act, record the outcome, look until it is proven.
 /// Each method returns whether the run continues.
 final class StepRunner implements AutoCloseable {
+    /// How long a difference may last before it counts as real. It may be an election, or a unit between two
+    /// states.
+    static final Duration SETTLE = Duration.ofSeconds(5);
+
     /// How long the check before a step may take to become true.
     private static final Duration BEFORE = Duration.ofSeconds(10);
     /// The same before a member is blocked: somebody's own defragmentation, or a snapshot, has to end first.
@@ -338,7 +342,7 @@ final class StepRunner implements AutoCloseable {
     /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
     private SnapshotReader.Transfer saving(Mark mark, ClusterState seen) {
         var report = new TransferReport(clock);
-        var total = SnapshotSpace.databaseBytes(seen);
+        var total = TransferReport.databaseBytes(seen);
         return bytes -> {
             report.at(bytes, total).ifPresent(how -> tell(mark, how));
             return !isHeldBack();
@@ -356,9 +360,10 @@ final class StepRunner implements AutoCloseable {
         var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
         hostLog.listen(mark, attempt.action());
         unready = Optional.empty();
-        var extent = attempt.action()
-                .as(Action.SetAside.class)
-                .flatMap(aside -> SetAsideText.note(looks.atData(seen), aside.host()));
+        var aside = attempt.action().as(Action.SetAside.class);
+        var extent = aside.isPresent()
+                ? SetAsideText.note(looks.atData(seen), aside.get().host())
+                : Optional.<String>empty();
         if (!ledger.begin(run, new RunEvent.Intended(mark))) {
             return true;
         }
@@ -480,7 +485,7 @@ final class StepRunner implements AutoCloseable {
 
     /// Returns a look without drift, one that shows a reboot, or the last look if the drift did not go away.
     private ClusterState settled(Progress progress, Mark mark) throws InterruptedException {
-        var wait = new Polling(clock, Rechecks.SETTLE);
+        var wait = new Polling(clock, SETTLE);
         var seen = looks.before(mark);
         while (!Drift.of(progress, seen.fingerprint()).isEmpty()
                 && !Reboots.areIn(progress, seen)

@@ -42,7 +42,7 @@ record Supposing(ClusterState seen, ClusterHealth.Clear health) {
     /// All members are down and have lost their data. If there is no snapshot, there is one of today's size.
     ClusterState allLost() {
         var supposed = new Snapshot(
-                seen.at(), "/supposed.db", SnapshotSpace.databaseBytes(seen), "0".repeat(64), health.revision());
+                seen.at(), "/supposed.db", TransferReport.databaseBytes(seen), "0".repeat(64), health.revision());
         return look(Supposing::silent, this::lost, List.of(seen.snapshot().orElse(supposed)));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.TransferText;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -28,6 +29,14 @@ final class TransferReport {
         moved = begun;
         toldAt = begun;
         next = begun.plus(FIRST);
+    }
+
+    /// The size of the largest database among the members that answer.
+    static long databaseBytes(ClusterState seen) {
+        return seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElse(0);
     }
 
     /// Returns the report that is due now, if any. `total` is 0 if the size is unknown.

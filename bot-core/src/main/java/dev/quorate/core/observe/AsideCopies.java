@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 
 /// Reads how far the data goes that lies set aside on the hosts. It may be the furthest there is, and clients may have
 /// seen its revisions.
-public record AsideCopies(HostReader hosts) {
+record AsideCopies(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
-    public ClusterState in(ClusterState seen) throws InterruptedException {
+    ClusterState in(ClusterState seen) throws InterruptedException {
         var isNeeded = seen.health() instanceof ClusterHealth.Clear health
                 ? new Copies(seen, health).lost().isPresent()
                 : seen.health() instanceof ClusterHealth.NoQuorum;

@@ -3,6 +3,7 @@ package dev.quorate.core.observe;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -36,7 +37,31 @@ public final class BatchRunner {
                     }
                 }));
             }
-            return Observer.all(begun);
+            return awaitAll(begun);
+        }
+    }
+
+    /// Works on all at the same time, for the few endpoints or hosts of one cluster. Keeps the order of `all`.
+    public static <T, R> List<R> mapAtOnce(Collection<T> all, Work<T, R> work) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return awaitAll(
+                    all.stream().map(one -> threads.submit(() -> work.on(one))).toList());
+        }
+    }
+
+    static <T> List<T> awaitAll(List<Future<T>> futures) throws InterruptedException {
+        var results = new ArrayList<T>();
+        for (var future : futures) {
+            results.add(await(future));
+        }
+        return results;
+    }
+
+    static <T> T await(Future<T> future) throws InterruptedException {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a read reports its failure as a value", e.getCause());
         }
     }
 }

@@ -12,11 +12,8 @@ import dev.quorate.core.cluster.MemberQuota;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.Split;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Runbook;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,10 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 
 /// Adds to a look what compacting and defragmenting depend on. It needs no login on any host.
-public record DatabaseLook(ClusterReader cluster) {
+record DatabaseLook(ClusterReader cluster) {
     private static final Duration METRICS = Duration.ofSeconds(2);
 
     private static final Duration COUNTING = Duration.ofSeconds(3);
@@ -41,18 +37,11 @@ public record DatabaseLook(ClusterReader cluster) {
 
     private static final long LARGEST_FOR_A_PLAN = 2560L << 20;
 
-    /// Prepares the look for planning.
-    ClusterState before(Runbook runbook, ClusterState seen, boolean readsUsage) throws InterruptedException {
-        // The card of a split shows how many keys each side has.
-        if (Split.in(seen).isEmpty()
-                && !runbook.details().contains(Detail.DATABASES)
-                && !runbook.details().contains(Detail.USAGE)) {
-            return runbook.touchesMembers() ? withHiddenQuotas(withClusterVersion(seen)) : seen;
-        }
+    /// Adds the metrics, and what fills the database if that can be read while a plan is made.
+    ClusterState withUsageIfQuick(ClusterState seen) throws InterruptedException {
         var sampled = sampled(seen);
         return source(sampled)
-                .filter(one ->
-                        readsUsage && runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
+                .filter(one -> one.fileBytes() <= LARGEST_FOR_A_PLAN)
                 .map(one -> withUsage(one, FOR_A_PLAN))
                 .orElse(sampled);
     }
@@ -75,7 +64,7 @@ public record DatabaseLook(ClusterReader cluster) {
     }
 
     /// While a member is down, only the cluster's version shows whether an upgrade is under way.
-    private ClusterState withClusterVersion(ClusterState seen) {
+    ClusterState withClusterVersion(ClusterState seen) {
         var isWhole = seen.health() instanceof ClusterHealth.Clear health
                 && health.members().stream().allMatch(health::healthy);
         return seen.answered().stream()
@@ -92,7 +81,7 @@ public record DatabaseLook(ClusterReader cluster) {
     }
 
     /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
-    public ClusterState withKeyHistory(ClusterState seen) {
+    ClusterState withKeyHistory(ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.reading() instanceof EndpointView.Current
                         && view.status().version().generation() == Generation.V3)
@@ -103,12 +92,8 @@ public record DatabaseLook(ClusterReader cluster) {
     }
 
     ClusterState sampled(ClusterState seen) throws InterruptedException {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked = seen.endpoints().stream()
-                    .map(view -> threads.submit(() -> Map.entry(view.endpoint(), vitals(view, seen))))
-                    .toList();
-            return with(seen.with(seen.exam().managedBy(cluster.inventory().manager())), Observer.all(asked));
-        }
+        var read = BatchRunner.mapAtOnce(seen.endpoints(), view -> Map.entry(view.endpoint(), vitals(view, seen)));
+        return with(seen.with(seen.exam().managedBy(cluster.inventory().manager())), read);
     }
 
     private Vitals vitals(EndpointView view, ClusterState seen) {

@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -228,11 +226,7 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
 
     private static Map<Url, Vitals> each(List<EndpointView> views, Function<EndpointView, Vitals> read)
             throws InterruptedException {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked = new ArrayList<Future<Map.Entry<Url, Vitals>>>();
-            views.forEach(view -> asked.add(threads.submit(() -> Map.entry(view.endpoint(), read.apply(view)))));
-            return Observer.all(asked).stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one));
-        }
+        return BatchRunner.mapAtOnce(views, view -> Map.entry(view.endpoint(), read.apply(view))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one));
     }
 }

@@ -6,9 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
-import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Adds to a look what may explain a fault. Hosts, ports and endpoints are read side by side, because somebody waits.
 
@@ -42,9 +40,11 @@ record Examiner(ClusterReader cluster, Clock clock) {
             var ports =
                     threads.submit(() -> new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).blockedIn(seen));
             var read = meanwhile.in(seen);
-            return PeerPorts.noted(read, result(ports))
+            return PeerPorts.noted(read, BatchRunner.await(ports))
                     .with(new Examination(
-                            result(exams), result(vitals), seen.exam().runs()));
+                            BatchRunner.await(exams),
+                            BatchRunner.await(vitals),
+                            seen.exam().runs()));
         }
     }
 
@@ -56,9 +56,5 @@ record Examiner(ClusterReader cluster, Clock clock) {
                 .anyMatch(view -> seen.unit(view.endpoint().address())
                         .filter(HostView.UnitFacts::running)
                         .isPresent());
-    }
-
-    private static <T> T result(Future<T> reading) throws InterruptedException {
-        return Observer.all(List.of(reading)).getFirst();
     }
 }

@@ -7,8 +7,6 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.HostReader;
@@ -20,14 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
 /// nothing while it hashes. If a compaction comes between them, all are asked again at once.
-public record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
+record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// The read rate of a slow disk.
     private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
@@ -37,12 +34,12 @@ public record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     private static final Duration BETWEEN = Duration.ofMillis(100);
     private static final int AFTER_COMPACTION = 3;
 
-    public Hashes(ClusterReader cluster, Clock clock) {
+    Hashes(ClusterReader cluster, Clock clock) {
         this(cluster.etcd(), Optional.of(cluster.hosts()), clock);
     }
 
     /// The same look with the hashes, at the highest revision that any member had.
-    public ClusterState in(ClusterState first) throws InterruptedException {
+    ClusterState in(ClusterState first) throws InterruptedException {
         var seen = new LaggingVoters(etcd).askAgain(first);
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return seen;
@@ -52,19 +49,6 @@ public record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
                         (MemberData one) -> one.member().id().equals(health.leader())))
                 .toList();
         return members.size() < 2 ? seen : seen.with(hashes(seen, members));
-    }
-
-    /// Prepares the look for planning. Adds hashes if etcd reports corruption, or if the runbook asks for them and
-    /// every voter is healthy.
-    public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
-        return seen.health() instanceof ClusterHealth.Clear health
-                        && (health.isCorrupt()
-                                || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
-                                || (runbook.details().contains(Detail.HASHES)
-                                        && health.quorum().healthy()
-                                                == health.quorum().voters()))
-                ? in(seen)
-                : seen;
     }
 
     private Map<MemberId, DataHash> hashes(ClusterState seen, List<MemberData> members) throws InterruptedException {
@@ -118,12 +102,8 @@ public record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
 
     /// A hash that has begun is not disturbed by a compaction, so this works however often the cluster compacts.
     private Map<MemberId, DataHash> atOnce(List<MemberData> members, long revision) throws InterruptedException {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var asked = members.stream()
-                    .map(one -> threads.submit(() -> Map.entry(one.member().id(), hash(one, revision))))
-                    .toList();
-            return Observer.all(asked).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        }
+        return BatchRunner.mapAtOnce(members, one -> Map.entry(one.member().id(), hash(one, revision))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.

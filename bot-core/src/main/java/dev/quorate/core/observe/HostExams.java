@@ -8,8 +8,8 @@ import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 
 /// Reads on the hosts what only a diagnosis needs.
 
@@ -24,15 +24,11 @@ record HostExams(ClusterReader cluster, Clock clock) {
 
     Map<Address, HostExam> of(List<Address> hosts, ClusterState seen, Duration deadline) throws InterruptedException {
         var exams = new ConcurrentHashMap<Address, HostExam>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var _ = Observer.all(hosts.stream()
-                    .flatMap(host -> seen.host(host).stream())
-                    .filter(HostView.Reached.class::isInstance)
-                    .map(HostView.Reached.class::cast)
-                    .map(host -> threads.submit(
-                            () -> cluster.hosts().examine(host, deadline).map(exam -> exams.put(host.address(), exam))))
-                    .toList());
-        }
+        var _ = BatchRunner.mapAtOnce(
+                hosts,
+                host -> seen.host(host).orElse(null) instanceof HostView.Reached reached
+                        ? cluster.hosts().examine(reached, deadline).map(exam -> exams.put(host, exam))
+                        : Optional.empty());
         return exams;
     }
 }

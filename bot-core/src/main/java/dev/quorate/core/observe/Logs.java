@@ -7,15 +7,11 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Reads how far the data of stopped members goes. Without a quorum, this decides which member may continue. With a
 /// healthy majority, it shows whether that majority has everything that a stopped member has.
-public record Logs(HostReader hosts) {
+record Logs(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /// Adds to the look the end of each stopped member's log.
@@ -24,17 +20,8 @@ public record Logs(HostReader hosts) {
             return seen;
         }
         var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var views = new ArrayList<Future<HostView>>();
-            seen.hosts().forEach(host -> views.add(threads.submit(() -> isLost ? withEnd(host) : withEndIfRead(host))));
-            var hosts = new ArrayList<HostView>();
-            for (var view : views) {
-                hosts.add(view.get());
-            }
-            return new ClusterState(seen.name(), seen.at(), seen.endpoints(), hosts, seen.snapshots(), seen.hashes());
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a log may be unreadable only by saying so", e.getCause());
-        }
+        var views = BatchRunner.mapAtOnce(seen.hosts(), host -> isLost ? withEnd(host) : withEndIfRead(host));
+        return new ClusterState(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots(), seen.hashes());
     }
 
     /// The same look, with the end of the log on this one host, if its member is stopped and the log can be read.

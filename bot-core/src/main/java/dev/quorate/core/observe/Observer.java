@@ -1,72 +1,71 @@
 package dev.quorate.core.observe;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.Split;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
+import dev.quorate.core.port.EtcdReader;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/// Looks at a cluster: all endpoints and hosts in parallel, each with its own deadline. A contradictory look is
-/// repeated before it is trusted, because endpoints may differ briefly while a change is being applied. So is a look
-/// during an election.
+/// The one entry for observing a cluster. It decides what each [Purpose] and each [Detail] reads, and in which
+/// order.
 public final class Observer {
-    private static final Duration BETWEEN = Duration.ofMillis(150);
-    private static final int LOOKS = 4;
+    private static final int MOST_ROUNDS_AT_START = 4;
     private static final int FEW_CLUSTERS = 3;
+    private static final Set<Detail> COSTLY = Set.of(Detail.RESTART, Detail.ELECTION);
 
-    private final ClusterReader cluster;
+    /// Without a quorum, each port takes seconds. They decide which steps a renewal has, and hardly whether it
+    /// runs.
+    private static final Set<Detail> OF_PORTS = Set.of(Detail.CERTIFICATES, Detail.RENEWAL_PORTS);
+
     private final Clock clock;
-    private final Patience.Purpose purpose;
+    private final HashCache hashCache;
 
-    public Observer(ClusterReader cluster, Clock clock) {
-        this(cluster, clock, Patience.Purpose.DECISION);
-    }
-
-    Observer(ClusterReader cluster, Clock clock, Patience.Purpose purpose) {
-        this.purpose = purpose;
-        this.cluster = cluster;
+    public Observer(Clock clock) {
         this.clock = clock;
+        hashCache = new HashCache(clock);
     }
 
-    /// Looks at each of these clusters and applies `words` to the result.
-    public static <T> List<T> lookAtAll(
-            Collection<? extends ClusterReader> clusters, Clock clock, Function<ClusterState, T> words)
-            throws InterruptedException {
-        return BatchRunner.each(clusters, cluster -> words.apply(new Observer(cluster, clock).look(List.of())));
+    public ClusterState observe(ClusterReader cluster, Purpose purpose) throws InterruptedException {
+        return observe(cluster, purpose, Set.of());
     }
 
-    /// A cold or busy program uses up deadlines by itself. So clusters that seem ill are looked at again after all
-    /// others, for as long as that makes them fewer. Of many clusters no host is visited: those logins would take
-    /// minutes, and be closed again before anybody needs them.
-    public static List<ClusterState> firstLooks(List<? extends ClusterReader> clusters, Clock clock)
+    /// Reads what the purpose needs, and then the details.
+    public ClusterState observe(ClusterReader cluster, Purpose purpose, Set<Detail> details)
             throws InterruptedException {
+        var seen = readFor(purpose, cluster);
+        return purpose instanceof Purpose.Answer answer
+                ? addForAnswer(
+                        cluster, details, answer.addPast().apply(addDetails(cluster, withoutHashes(details), seen)))
+                : addDetails(cluster, details, seen);
+    }
+
+    /// Observes all clusters when the bot starts. A cold or busy program uses up deadlines by itself, so clusters
+    /// that seem unhealthy are observed again after all others, for as long as that makes them fewer. Of many
+    /// clusters no host is read: those logins would take minutes, and be closed again before anybody needs them.
+    public List<ClusterState> observeAtStart(List<? extends ClusterReader> clusters) throws InterruptedException {
         var seen = new LinkedHashMap<ClusterName, ClusterState>();
         List<ClusterReader> doubtful = List.copyOf(clusters);
-        for (var round = 1; round <= LOOKS; round++) {
-            BatchRunner.each(doubtful, cluster -> {
-                        var observer = new Observer(cluster, clock);
-                        return clusters.size() > FEW_CLUSTERS
-                                ? observer.settled(List.of(), Set.of(), List.of())
-                                : observer.look(List.of());
-                    })
+        for (var round = 1; round <= MOST_ROUNDS_AT_START; round++) {
+            BatchRunner.each(
+                            doubtful,
+                            cluster -> clusters.size() > FEW_CLUSTERS
+                                    ? reader(cluster).readUntilStable(List.of(), Set.of(), List.of())
+                                    : observe(cluster, Purpose.DECISION))
                     .forEach(state -> seen.put(state.name(), state));
             var left = doubtful.stream()
                     .filter(cluster -> seemsUnhealthy(
@@ -80,159 +79,180 @@ public final class Observer {
         return List.copyOf(seen.values());
     }
 
+    /// Adds the voters' hashes, for scheduled snapshots, which have no access to the hosts.
+    public ClusterState addHashes(EtcdReader etcd, ClusterState seen) throws InterruptedException {
+        return new Hashes(etcd, Optional.empty(), clock).in(seen);
+    }
+
+    static <T> List<T> all(List<Future<T>> futures) throws InterruptedException {
+        return BatchRunner.awaitAll(futures);
+    }
+
     private static boolean seemsUnhealthy(ClusterState seen, boolean amongOthers) {
         return seen.health() instanceof ClusterHealth.Clear clear
                 ? amongOthers && clear.quorum().healthy() < clear.quorum().voters()
                 : seen.health() instanceof ClusterHealth.NoQuorum;
     }
 
-    /// Takes one look, with these details.
-    public ClusterState look(Set<Detail> details) throws InterruptedException {
-        return new DetailedLook(cluster, clock).with(details, look(List.of()));
-    }
-
-    public ClusterState look(List<HostFocus> focus) throws InterruptedException {
-        var asked = cluster.inventory();
-        var seen = settled(focus, asked.hosts(), List.of());
-        return cluster.names().learn(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
-                ? settled(focus, cluster.inventory().hosts(), List.of())
-                : seen;
-    }
-
-    /// Members can be too busy for both deadlines and still serve. So before a look says "without quorum" of a majority
-    /// whose etcd is seen to run, these members get one long deadline.
-    private boolean isMajorityOnlySlow(ClusterState seen) throws InterruptedException {
-        var late = seen.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
-                .map(EndpointView::endpoint)
-                .filter(url -> seen.unit(url.address())
-                        .filter(HostView.UnitFacts::running)
-                        .isPresent())
-                .toList();
-        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
-                || 2 * late.size() <= seen.endpoints().size()) {
-            return false;
-        }
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return new Patience(cluster, clock, purpose, threads).answerAtLast(late);
-        }
-    }
-
-    /// All endpoints and no host.
-    public ClusterState lookAtEndpoints() throws InterruptedException {
-        var seen = once(List.of(), Set.of());
-        return isLed(seen) || spansElection(seen) ? once(List.of(), Set.of()) : seen;
-    }
-
-    /// Whether the cluster has a quorum, but a member that answers seems down only by the leader or term that it names.
-    /// Members are not read at one moment. A member that is cut off stays so, and is therefore not waited for.
-    private static boolean spansElection(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
-                && seen.answered().stream()
-                        .map(EndpointView.Answered::status)
-                        .filter(status -> clear.member(status.memberId())
-                                .filter(member -> member.started() && !clear.healthy(member))
-                                .isPresent())
-                        .anyMatch(status -> !clear.isFollowedBy(status)
-                                || seen.answeringAs(clear.leader()).isEmpty());
-    }
-
-    /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time for
-    /// the read on its handshakes, so one such look does not prove that the quorum is lost.
-    private static boolean isLed(ClusterState seen) {
-        return seen.mayBeElecting()
-                && 2
-                                * seen.answered().stream()
-                                        .filter(view -> !view.status().leader().equals(MemberId.NOBODY))
-                                        .count()
-                        > seen.endpoints().size();
-    }
-
-    /// Queries all endpoints again, and the focus's host if `visit` is set. The other hosts keep their views and
-    /// evidence from `known`. `planned` has all hosts of the plan, because the only member that answers may be on
-    /// one that is not a configured endpoint.
-    public ClusterState lookAgain(HostFocus focus, boolean visit, List<HostFocus> planned, ClusterState known)
-            throws InterruptedException {
-        Set<Address> visited = visit ? Set.of(focus.address()) : Set.of();
-        var fresh = settled(Stream.concat(Stream.of(focus), planned.stream()).toList(), visited, known.hosts());
-        var hosts = known.hosts().stream()
-                .map(old -> fresh.host(old.address()).orElse(old))
-                .toList();
-        return new ClusterState(fresh.name(), fresh.at(), fresh.endpoints(), hosts, fresh.snapshots());
-    }
-
-    /// Queries all endpoints again after a visit to one host. That visit counts as the start of this look.
-    public ClusterState lookAround(HostView visited, List<HostFocus> planned, ClusterState known)
-            throws InterruptedException {
-        var fresh = settled(planned, Set.of(), known.hosts());
-        return new ClusterState(
-                fresh.name(),
-                visited.evidence().at(),
-                fresh.endpoints(),
-                known.with(visited).hosts(),
-                fresh.snapshots());
-    }
-
-    /// `known`: the hosts as they were seen before, for a look that does not visit them all.
-    private ClusterState settled(List<HostFocus> focus, Set<Address> visited, List<HostView> known)
-            throws InterruptedException {
-        var begun = clock.elapsed();
-        var seen = once(focus, visited);
-        var elected = begun.plus(
-                ElectionTimeout.on(known.isEmpty() ? seen.hosts() : known).forElection());
-        for (var looks = 1; mayPass(seen, looks, elected); looks++) {
-            clock.pause(BETWEEN);
-            seen = once(focus, visited);
-        }
-        if (spansElection(seen)) {
-            clock.pause(BETWEEN);
-            return once(focus, visited);
-        }
-        return seen;
-    }
-
-    private boolean mayPass(ClusterState seen, int looks, Duration elected) {
-        return switch (seen.health()) {
-            case ClusterHealth.Blind _ -> looks < LOOKS;
-            case ClusterHealth.NoQuorum _ ->
-                (looks == 1 && isLed(seen))
-                        || (seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0);
-            case ClusterHealth.Clear _ -> false;
+    private ClusterState readFor(Purpose purpose, ClusterReader cluster) throws InterruptedException {
+        return switch (purpose) {
+            case Purpose.Decision(var focus) -> reader(cluster).readAll(focus);
+            case Purpose.Answer(var focus, _) ->
+                new StateReader(cluster, clock, Patience.Mode.ANSWER).readAll(focus);
+            case Purpose.Poll _ -> reader(cluster).readEndpoints();
+            case Purpose.ConnectionTest(var deadline) -> reader(cluster).readEndpointsOnce(deadline);
+            case Purpose.PlanStart(var runbook) -> {
+                var details = EnumSet.of(Detail.ALL_STORED_DATA, Detail.CAUSES);
+                details.addAll(withoutHashes(runbook.details()));
+                yield observe(cluster, Purpose.DECISION, details);
+            }
+            case Purpose.PlanCompletion(var seen, var runbook) ->
+                addHashesForPlan(cluster, runbook, addDataForPlan(cluster, runbook, seen, true));
+            case Purpose.PlanForAdvice(var seen, var runbook, var effort) ->
+                addForAdvice(cluster, runbook, seen, effort);
+            case Purpose.MoreDetails(var seen) -> seen;
+            case Purpose.SecondSample(var first) -> {
+                var exam = new NextStarts(cluster, clock).again(first).exam();
+                var vitals = new EndpointExams(cluster, clock).again(first);
+                yield first.with(new Examination(exam.hosts(), vitals, exam.runs(), exam.past(), clock.lostLately()));
+            }
+            case Purpose.Refresh(var seen, var focus, var stale) ->
+                reader(cluster).refresh(focus, stale, seen);
+            case Purpose.AfterAction(var seen, var focus, var host) ->
+                reader(cluster).refreshAround(host, focus, seen);
+            case Purpose.StepChecks checks -> addForStep(cluster, checks);
+            case Purpose.StartCheck(var seen) ->
+                new DatabaseLook(cluster).withHiddenQuotas(new StoredData(cluster, clock).forElection(seen));
+            case Purpose.HostData(var seen, var host) -> new StoredData(cluster, clock).on(host, seen);
+            case Purpose.SetAsideData(var seen, var host, var path) ->
+                new AsideCopies(cluster.hosts()).with(host, path, seen);
         };
     }
 
-    private ClusterState once(List<HostFocus> focus, Set<Address> visited) throws InterruptedException {
-        var at = clock.now();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var patience = new Patience(cluster, clock, purpose, threads);
-            var visits = visited.stream()
-                    .map(host -> patience.visit(host, focusOn(host, focus)))
-                    .toList();
-            var snapshots = cluster.etcd().snapshots();
-            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints(), visits));
-            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory()), visits));
-            var hosts = patience.end(visits, views);
-            patience.ask(UnlistedEndpoints.withoutList(views, hosts, focus, cluster.inventory()), visits).stream()
-                    .filter(EndpointView.Answered.class::isInstance)
-                    .forEach(views::add);
-            return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
-        }
+    private StateReader reader(ClusterReader cluster) {
+        return new StateReader(cluster, clock, Patience.Mode.DECISION);
     }
 
-    private static Optional<HostFocus> focusOn(Address host, List<HostFocus> focus) {
-        return focus.stream().filter(one -> one.address().equals(host)).findFirst();
+    private ClusterState addForAnswer(ClusterReader cluster, Set<Detail> details, ClusterState withPast)
+            throws InterruptedException {
+        var read = details.contains(Detail.ALL_STORED_DATA) ? new AsideCopies(cluster.hosts()).in(withPast) : withPast;
+        var seen = read.with(read.exam().slowedBy(clock.lostLately()));
+        if (details.contains(Detail.USAGE)) {
+            return new DatabaseLook(cluster).withUsage(seen);
+        }
+        return details.contains(Detail.HASHES) ? hashCache.addIfCheap(cluster, seen) : seen;
     }
 
-    static <T> List<T> all(List<Future<T>> views) throws InterruptedException {
-        var seen = new ArrayList<T>();
-        for (var view : views) {
-            try {
-                seen.add(view.get());
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("a look may fail only by saying so", e.getCause());
-            }
+    private ClusterState addForAdvice(ClusterReader cluster, Runbook runbook, ClusterState seen, Purpose.Effort effort)
+            throws InterruptedException {
+        var isFull = effort == Purpose.Effort.FULL;
+        var details = withoutHashes(runbook.details()).stream()
+                .filter(detail -> !OF_PORTS.contains(detail) && (isFull || !COSTLY.contains(detail)))
+                .collect(Collectors.toSet());
+        var isSmall = seen.health() instanceof ClusterHealth.Clear health
+                && MemberData.of(seen, health).stream().allMatch(one -> one.bytes() <= HashCache.MOST_BYTES);
+        var read = addDataForPlan(cluster, runbook, addDetails(cluster, details, seen), isFull || isSmall);
+        return isSmall && seen.hashes().isEmpty() ? addHashesForPlan(cluster, runbook, read) : read;
+    }
+
+    private static ClusterState addDataForPlan(
+            ClusterReader cluster, Runbook runbook, ClusterState seen, boolean mayReadUsage)
+            throws InterruptedException {
+        var databases = new DatabaseLook(cluster);
+        var needsUsage = runbook.details().contains(Detail.USAGE);
+        var read = seen;
+        // The card of a split shows how many keys each side has.
+        if (needsUsage
+                || runbook.details().contains(Detail.DATABASES)
+                || Split.in(seen).isPresent()) {
+            read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.sampled(seen);
+        } else if (runbook.touchesMembers()) {
+            read = databases.withHiddenQuotas(databases.withClusterVersion(seen));
         }
-        return seen;
+        return new AsideCopies(cluster.hosts()).in(read);
+    }
+
+    /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy.
+    private ClusterState addHashesForPlan(ClusterReader cluster, Runbook runbook, ClusterState seen)
+            throws InterruptedException {
+        var areNeeded = seen.health() instanceof ClusterHealth.Clear health
+                && (health.isCorrupt()
+                        || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
+                        || (runbook.details().contains(Detail.HASHES)
+                                && health.quorum().healthy() == health.quorum().voters()));
+        return areNeeded ? new Hashes(cluster, clock).in(seen) : seen;
+    }
+
+    private ClusterState addForStep(ClusterReader cluster, Purpose.StepChecks checks) throws InterruptedException {
+        var details = EnumSet.noneOf(Detail.class);
+        details.addAll(checks.step().before().details());
+        details.addAll(checks.step().after().details());
+        var stored = new StoredData(cluster, clock);
+        var focus = checks.focus();
+        var seen = checks.earlier();
+        // A removal names no host, so the focus is still that of the step before. In a plan for several members it is
+        // another one.
+        if (checks.step().before() instanceof DataCheck.DownWithoutMore(_, var host)
+                && focus.filter(one -> one.address().equals(host)).isEmpty()) {
+            seen = stored.on(host, seen);
+        }
+        if (details.contains(Detail.STORED_DATA) && focus.isPresent()) {
+            seen = stored.on(focus.get().address(), seen);
+        }
+        return addDetails(cluster, details, seen, Optional.of(checks));
+    }
+
+    private ClusterState addDetails(ClusterReader cluster, Set<Detail> details, ClusterState seen)
+            throws InterruptedException {
+        return addDetails(cluster, details, seen, Optional.empty());
+    }
+
+    private ClusterState addDetails(
+            ClusterReader cluster, Set<Detail> details, ClusterState earlier, Optional<Purpose.StepChecks> step)
+            throws InterruptedException {
+        var seen = addDiagnostics(cluster, details, earlier, step.flatMap(Purpose.StepChecks::focus));
+        if (details.contains(Detail.CERTIFICATES)) {
+            seen = new EndpointExams(cluster, clock).withCertificates(seen);
+        }
+        if (details.contains(Detail.ELECTION) && seen.health() instanceof ClusterHealth.NoQuorum) {
+            seen = new StoredData(cluster, clock).anewForElection(seen);
+        }
+        if (details.contains(Detail.RENEWAL) || details.contains(Detail.RENEWAL_PORTS)) {
+            seen = new CertificateLook(cluster, details.contains(Detail.RENEWAL_PORTS)).in(seen);
+        }
+        if (details.contains(Detail.DATABASES)) {
+            seen = new DatabaseLook(cluster).sampled(seen);
+        }
+        if (details.contains(Detail.KEY_HISTORY) || details.contains(Detail.VITALS)) {
+            seen = new DatabaseLook(cluster).withKeyHistory(seen);
+        }
+        if (details.contains(Detail.WRITES)) {
+            var checks = step.orElseThrow(() -> new IllegalArgumentException("only a step may try a write"));
+            seen = new Writes(checks.etcd()).in(seen);
+        }
+        return details.contains(Detail.HASHES) ? new Hashes(cluster, clock).in(seen) : seen;
+    }
+
+    /// The stored data is read at the same time as the rest, because somebody waits.
+    private ClusterState addDiagnostics(
+            ClusterReader cluster, Set<Detail> details, ClusterState seen, Optional<HostFocus> focus)
+            throws InterruptedException {
+        Examiner.Reading stored =
+                details.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : same -> same;
+        if (details.contains(Detail.RESTART)) {
+            return new NextStarts(cluster, clock).beforeStop(seen, focus, stored);
+        }
+        if (details.contains(Detail.NEXT_START)) {
+            return new NextStarts(cluster, clock).forQuestion(seen, stored);
+        }
+        var all = details.contains(Detail.VITALS) || details.contains(Detail.CERTIFICATES);
+        return all || details.contains(Detail.CAUSES)
+                ? new Examiner(cluster, clock).in(seen, all, stored)
+                : stored.in(seen);
+    }
+
+    /// Hashes come later, and only where they can help.
+    private static Set<Detail> withoutHashes(Set<Detail> details) {
+        return details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
     }
 }

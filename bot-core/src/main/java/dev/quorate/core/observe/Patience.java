@@ -18,9 +18,9 @@ import java.util.concurrent.Future;
 /// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
 /// none: the member may have stalled for a moment. So only a second one counts. The ports see to it that a timeout is
 /// not due to the bot's own lack of CPU; see [OwnTime].
-record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorService threads) {
+record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService threads) {
 
-    enum Purpose {
+    enum Mode {
         /// A plan or a step rests on the look.
         DECISION,
         /// Somebody waits for an answer, and nothing is changed. If etcd and SSH are both silent, those two timeouts
@@ -70,10 +70,10 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
 
     /// Returns zero if there is no second try. If all are late, the bot itself may have stalled.
     private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<Visit> visits) throws InterruptedException {
-        if (doubtful.isEmpty() || purpose == Purpose.DECISION || doubtful.size() == all.size()) {
+        if (doubtful.isEmpty() || mode == Mode.DECISION || doubtful.size() == all.size()) {
             return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
         }
-        var hosts = Observer.all(visits.stream()
+        var hosts = BatchRunner.awaitAll(visits.stream()
                 .filter(visit -> doubtful.stream().anyMatch(url -> url.address().equals(visit.host())))
                 .map(Visit::view)
                 .toList());
@@ -85,10 +85,9 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
 
     /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
     boolean answerAtLast(List<Url> endpoints) throws InterruptedException {
-        var asked = endpoints.stream()
-                .map(endpoint -> threads.submit(() -> cluster.etcd().look(endpoint, AT_LAST)))
-                .toList();
-        var answering = Observer.all(asked).stream()
+        var answering = BatchRunner.mapAtOnce(
+                        endpoints, endpoint -> cluster.etcd().look(endpoint, AT_LAST))
+                .stream()
                 .filter(EndpointView.Answered.class::isInstance)
                 .toList();
         answering.forEach(view -> {
@@ -106,7 +105,7 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
             var isSlow = !isKnown && cluster.silences().slow.has(endpoint, clock.elapsed());
             asked.add(threads.submit(() -> cluster.etcd().look(endpoint, isSlow ? AT_LAST : deadline)));
         }
-        var views = Observer.all(asked);
+        var views = BatchRunner.awaitAll(asked);
         views.stream()
                 .filter(view -> reads(view) && view.evidence().took().compareTo(ENDPOINT) > 0)
                 .forEach(view -> cluster.silences().slow.prove(view.endpoint(), clock.elapsed()));
@@ -144,24 +143,20 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
 
     Visit visit(Address host, Optional<HostFocus> focus) {
         var brief = cluster.silences().hosts.has(host, clock.elapsed());
-        var deadline = brief ? BRIEFLY : purpose == Purpose.ANSWER ? ENDPOINT : HOST;
+        var deadline = brief ? BRIEFLY : mode == Mode.ANSWER ? ENDPOINT : HOST;
         return new Visit(
                 host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
     }
 
     /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.
     List<HostView> end(List<Visit> visits, List<EndpointView> endpoints) throws InterruptedException {
-        var views = new ArrayList<Future<HostView>>();
-        for (var visit : visits) {
-            views.add(threads.submit(() -> end(visit, endpoints)));
-        }
-        return Observer.all(views);
+        return BatchRunner.mapAtOnce(visits, visit -> end(visit, endpoints));
     }
 
     private HostView end(Visit visit, List<EndpointView> endpoints) throws InterruptedException {
         var host = visit.host();
         var known = cluster.silences();
-        var view = Observer.all(List.of(visit.view())).getFirst();
+        var view = BatchRunner.await(visit.view());
         if (!isAway(view)) {
             known.hosts.end(host);
             known.logins.end(host);

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
 /// matters: files that are read after the cluster are ahead of it whenever a client writes.
-public record StoredData(ClusterReader cluster, Clock clock) {
+record StoredData(ClusterReader cluster, Clock clock) {
     private static final Duration READING = Duration.ofSeconds(10);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
@@ -31,7 +31,7 @@ public record StoredData(ClusterReader cluster, Clock clock) {
     private static final int ASKS = 2;
 
     /// Adds the stored data of all hosts to the look.
-    public ClusterState in(ClusterState seen) throws InterruptedException {
+    ClusterState in(ClusterState seen) throws InterruptedException {
         return in(seen, new InUse(cluster.hosts()));
     }
 

@@ -14,8 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /// Tries the needs of plans on the real hosts and at etcd, changing nothing: one visit to each host, all in parallel.
@@ -73,14 +71,10 @@ public record Trials(EtcdReader etcd, HostReader hosts) {
         var byHost = probes.stream()
                 .distinct()
                 .collect(Collectors.groupingBy(Probe::host, TreeMap::new, Collectors.toList()));
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Map<Probe, Probe.Result>>> visits = byHost.entrySet().stream()
-                    .map(host -> threads.submit(() -> hosts.probe(host.getKey(), host.getValue(), HOST)))
-                    .toList();
-            var results = new HashMap<Probe, Probe.Result>();
-            Observer.all(visits).forEach(results::putAll);
-            return results;
-        }
+        var results = new HashMap<Probe, Probe.Result>();
+        BatchRunner.mapAtOnce(byHost.entrySet(), host -> hosts.probe(host.getKey(), host.getValue(), HOST))
+                .forEach(results::putAll);
+        return results;
     }
 
     /// Reads each snapshot through, once. A drill may suppose a snapshot that is not there.

@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /// Tries a write on each member that can read through a quorum. A member that accepts no write is unhealthy. This is
 /// the one observation that goes through etcd's log, so only a run has it.
-public record Writes(EtcdPort etcd) {
+record Writes(EtcdPort etcd) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     ClusterState in(ClusterState seen) {

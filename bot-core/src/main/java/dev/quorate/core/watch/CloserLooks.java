@@ -3,10 +3,12 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Detail;
 import java.time.Duration;
 import java.util.HashMap;
@@ -118,11 +120,12 @@ final class CloserLooks {
     }
 
     private ClusterState closerLook(Sight sight) throws InterruptedException {
-        var look = new Checkups(around.remembering(), around.clock())
-                .at(
+        var focus = sight.serves() ? sight.planned().focus() : List.<HostFocus>of();
+        var look = new Observer(around.clock())
+                .observe(
                         cluster,
-                        Set.of(Detail.ALL_STORED_DATA, Detail.VITALS),
-                        sight.serves() ? sight.planned().focus() : List.of());
+                        new Purpose.Answer(focus, around.remembering()),
+                        Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
         var vitals = new HashMap<>(look.exam().endpoints());
         vitals.replaceAll((endpoint, read) -> sight.seen()
                 .exam()

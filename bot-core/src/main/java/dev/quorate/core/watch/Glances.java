@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
@@ -15,9 +14,8 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.observe.ClusterReader;
-import dev.quorate.core.observe.DatabaseLook;
-import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Journal;
 import java.time.Duration;
@@ -49,6 +47,7 @@ final class Glances {
     private final ClusterReader cluster;
     private final ClusterReader briefly;
     private final Surroundings around;
+    private final Observer observer;
     private final History history;
     private final Pacing pacing;
 
@@ -69,6 +68,7 @@ final class Glances {
         this.cluster = LightReads.closely(cluster);
         briefly = LightReads.briefly(cluster);
         this.around = around;
+        observer = new Observer(around.clock());
         this.history = history;
         this.pacing = pacing;
         sampleDue = around.clock().elapsed().plus(firstSample);
@@ -97,13 +97,13 @@ final class Glances {
     }
 
     private Sight take(boolean fresh, boolean isSuspect) throws InterruptedException {
-        var observer = new Observer(briefly, around.clock());
+
         var kind = last.map(before ->
                         before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
                 .orElse(Pacing.Look.FIRST);
         var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, ticket, () -> {
             ticket = new Pacing.Ticket();
-            return observer.lookAtEndpoints();
+            return observer.observe(briefly, Purpose.POLL);
         });
         var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
@@ -141,7 +141,8 @@ final class Glances {
     }
 
     private Sight renewed(
-            ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled) {
+            ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
+            throws InterruptedException {
         var read = new ClusterState(
                         glance.name(),
                         glance.at(),
@@ -153,7 +154,7 @@ final class Glances {
         history.note(read, sampled);
         history.noteLeaderAndAlarms(read);
         if (sampled) {
-            history.noteKeys(read).ifPresent(fall -> noteDeletion(read, fall));
+            noteDeletion(read);
         }
         var seen = withPast(read);
         return sight(
@@ -183,9 +184,12 @@ final class Glances {
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.
-    private void noteDeletion(ClusterState seen, KeyFall byMetrics) {
-        KeyLoss.confirming(byMetrics, new DatabaseLook(cluster).withKeyHistory(seen))
-                .ifPresent(fall -> history.noteDeletion(seen.at(), fall));
+    private void noteDeletion(ClusterState seen) throws InterruptedException {
+        var byMetrics = history.noteKeys(seen);
+        if (byMetrics.isPresent()) {
+            var counted = observer.observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.KEY_HISTORY));
+            KeyLoss.confirming(byMetrics.get(), counted).ifPresent(fall -> history.noteDeletion(seen.at(), fall));
+        }
     }
 
     /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's flag.
@@ -266,8 +270,7 @@ final class Glances {
             return Examination.NONE;
         }
         shaken = Optional.of(now);
-        return new DetailedLook(cluster, around.clock())
-                .with(Set.of(Detail.CERTIFICATES), glance)
+        return observer.observe(cluster, new Purpose.MoreDetails(glance), Set.of(Detail.CERTIFICATES))
                 .exam();
     }
 

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -119,7 +120,7 @@ final class LostHostLooksTest {
         cluster.powerOff(3);
         var plan = Plans.of(
                 Plans.ask("alice", Optional.empty()),
-                new Observer(watched, time).look(List.of()),
+                new Observer(time).observe(watched, Purpose.DECISION),
                 List.of(
                         Plans.steps().get(1),
                         step(risk, new Action.StartAlone(Plans.HOST, Plans.UNIT, Plans.PEER)),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
@@ -61,18 +62,18 @@ final class ElectionTest {
 
     @Test
     void a_member_that_was_read_before_the_election_is_read_again() throws Exception {
-        assertThat(Findings.in(withOldTerm(1).look(List.of()))).noneMatch(Finding::matters);
-        assertThat(Findings.in(withOldTerm(1).lookAtEndpoints())).noneMatch(Finding::matters);
+        assertThat(Findings.in(observeOldTerm(1, Purpose.DECISION))).noneMatch(Finding::matters);
+        assertThat(Findings.in(observeOldTerm(1, Purpose.POLL))).noneMatch(Finding::matters);
     }
 
     @Test
     void a_member_that_stays_in_another_term_is_not_waited_for_and_not_called_down() throws Exception {
-        assertThat(Findings.in(withOldTerm(99).look(List.of())).getFirst().summary())
+        assertThat(Findings.in(observeOldTerm(99, Purpose.DECISION)).getFirst().summary())
                 .contains("does not follow the leader");
         assertThat(clock.now()).isBefore(BEGUN.plusSeconds(1));
     }
 
-    private Observer withOldTerm(int answers) {
+    private ClusterState observeOldTerm(int answers, Purpose purpose) throws InterruptedException {
         var left = new AtomicInteger(answers);
         var etcd = new AlteredEtcd(
                 cluster,
@@ -96,12 +97,13 @@ final class ElectionTest {
                                         was.revision()),
                                 reading)
                         : view);
-        return new Observer(new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), clock);
+        return new Observer(clock)
+                .observe(new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), purpose);
     }
 
     private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
         var watched = new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster);
-        return new Observer(watched, clock).look(List.of()).health();
+        return new Observer(clock).observe(watched, Purpose.DECISION).health();
     }
 
     /// The members answer, but serve no reads until a leader is elected.

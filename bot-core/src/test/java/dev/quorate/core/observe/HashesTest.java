@@ -55,7 +55,7 @@ final class HashesTest {
         var early = new AlteredEtcd(cluster, view -> behind(view, 4, 1), _ -> new DataHash.Behind());
         var later = new AlteredEtcd(
                 cluster, view -> behind(view, missing, 0), revision -> new DataHash.Hashed(revision, 0, 7));
-        var seen = new Observer(new Watched(inventory, early, cluster), clock).look(List.of());
+        var seen = new Observer(clock).observe(new Watched(inventory, early, cluster), Purpose.DECISION);
         var hashed = new Hashes(new Watched(inventory, later, cluster), clock).in(seen);
         return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
     }
@@ -89,7 +89,7 @@ final class HashesTest {
 
     private DataComparison compared(EtcdPort afterTheLook) throws InterruptedException {
         var inventory = cluster.inventory(List.of("console:ops"));
-        var seen = new Observer(new Watched(inventory, cluster, cluster), clock).look(List.of());
+        var seen = new Observer(clock).observe(new Watched(inventory, cluster, cluster), Purpose.DECISION);
         var hashed = new Hashes(new Watched(inventory, afterTheLook, cluster), clock).in(seen);
         return DataComparison.of(hashed, (ClusterHealth.Clear) hashed.health());
     }

@@ -29,7 +29,7 @@ final class LogsTest {
         List.of(1, 2, 3).forEach(cluster::kill);
         cluster.revive(1);
         var watched = new Watched(cluster.inventory(List.of()), cluster, cluster);
-        var seen = new Observer(watched, clock).look(List.of());
+        var seen = new Observer(clock).observe(watched, Purpose.DECISION);
         var host = new Address("10.0.1.1");
         assertThat(seen.unit(host)).get().matches(HostView.UnitFacts::crashLoops);
         assertThat(new Logs(new Restarting(cluster)).in(seen).unit(host)).get().matches(HostView.UnitFacts::running);

@@ -152,7 +152,8 @@ final class OwnTimeTest {
         var health = new Health();
         return health.answer(
                 Optional.empty(),
-                new Checkups(UnaryOperator.identity(), machine).at(watched, health.details()),
+                new Observer(machine)
+                        .observe(watched, new Purpose.Answer(List.of(), UnaryOperator.identity()), health.details()),
                 Planner.NONE);
     }
 

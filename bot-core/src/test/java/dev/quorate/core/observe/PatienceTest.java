@@ -81,7 +81,7 @@ final class PatienceTest {
     @Test
     void a_look_that_nobody_answered_shortens_no_later_one() throws Exception {
         change = PatienceTest::late;
-        new Observer(watched, clock).look(List.of());
+        new Observer(clock).observe(watched, Purpose.DECISION);
         change = view -> isTry(1, view) ? late(view) : view;
         assertThat(healthy()).isEqualTo(3);
     }
@@ -100,7 +100,8 @@ final class PatienceTest {
     void a_bot_that_needs_three_seconds_for_every_answer_still_sees_the_quorum() throws Exception {
         var overloaded = new Watched(watched.inventory(), new SlowEtcd(cluster), cluster);
 
-        assertThat(new Observer(overloaded, clock).look(List.of()).health()).isInstanceOf(ClusterHealth.Clear.class);
+        assertThat(new Observer(clock).observe(overloaded, Purpose.DECISION).health())
+                .isInstanceOf(ClusterHealth.Clear.class);
     }
 
     @Test
@@ -138,7 +139,7 @@ final class PatienceTest {
         cluster.unreachable(3);
         change = view -> view.endpoint().equals(third) ? late(view) : view;
 
-        new Observer(watched, clock, Patience.Purpose.ANSWER).look(List.of());
+        new Observer(clock).observe(watched, new Purpose.Answer(List.of(), seen -> seen));
 
         assertThat(tries).hasSize(1);
         assertThat(visits).hasValue(1);
@@ -149,8 +150,8 @@ final class PatienceTest {
     void an_answer_gives_a_slow_member_on_a_living_host_its_second_try() throws Exception {
         change = view -> isTry(1, view) ? late(view) : view;
 
-        var health = new Observer(watched, clock, Patience.Purpose.ANSWER)
-                .look(List.of())
+        var health = new Observer(clock)
+                .observe(watched, new Purpose.Answer(List.of(), seen -> seen))
                 .health();
 
         assertThat(((ClusterHealth.Clear) health).quorum().healthy()).isEqualTo(3);
@@ -162,8 +163,8 @@ final class PatienceTest {
         var timeouts = new AtomicInteger(3);
         change = view -> timeouts.getAndDecrement() > 0 ? late(view) : view;
 
-        assertThat(new Observer(watched, clock, Patience.Purpose.ANSWER)
-                        .look(List.of())
+        assertThat(new Observer(clock)
+                        .observe(watched, new Purpose.Answer(List.of(), seen -> seen))
                         .health())
                 .isInstanceOf(ClusterHealth.Clear.class);
     }
@@ -185,7 +186,7 @@ final class PatienceTest {
 
     private int healthy() throws InterruptedException {
         tries.clear();
-        var health = new Observer(watched, clock).look(List.of()).health();
+        var health = new Observer(clock).observe(watched, Purpose.DECISION).health();
         return ((ClusterHealth.Clear) health).quorum().healthy();
     }
 
@@ -195,7 +196,7 @@ final class PatienceTest {
     }
 
     private Duration waitForHost() throws InterruptedException {
-        new Observer(watched, clock).look(List.of());
+        new Observer(clock).observe(watched, Purpose.DECISION);
         return forHost;
     }
 

@@ -41,7 +41,7 @@ final class StoredDataTest {
         cluster.write();
         var watched = new Watched(
                 cluster.inventory(List.of()), cluster, new Hosts(cluster, new ArrayDeque<>(List.of(first, second))));
-        var looked = new Observer(watched, clock).look(List.of());
+        var looked = new Observer(clock).observe(watched, Purpose.DECISION);
         clock.pause(Duration.ofSeconds(1));
 
         var seen = new StoredData(watched, clock).in(looked);

@@ -1,6 +1,8 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
@@ -47,15 +49,17 @@ record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster
             try (var _ = streams.waiting("looking")) {
                 new ClusterLook(clock, CheckCommand.LOOK).at(connected);
             }
-            var seen = new UpgradeLook(connected.watched(new SystemResolver()), clock).at(to, streams.err()::println);
+            var cluster = connected.watched(new SystemResolver());
+            var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
+            var answer = new UpgradeLook(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
             streams.print(
                     given.json(),
-                    findings(connected, seen.answer()).stream()
+                    findings(connected, answer).stream()
                             .map(finding -> finding.json(now))
                             .toList(),
-                    List.of(UpgradeText.of(seen.state(), to, seen.answer())));
-            exit = seen.answer() instanceof Answer.Ready || seen.answer() instanceof Answer.Reached ? exit : Exit.BAD;
+                    List.of(UpgradeText.of(seen, to, answer)));
+            exit = answer instanceof Answer.Ready || answer instanceof Answer.Reached ? exit : Exit.BAD;
         }
         return exit;
     }

@@ -10,9 +10,9 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.observe.BatchRunner;
-import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.OwnTimeEtcd;
-import dev.quorate.core.observe.PlanningFacts;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
@@ -108,19 +108,19 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     }
 
     private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
-        var looks = new Checkups(UnaryOperator.identity(), clock);
+        var observer = new Observer(clock);
         var clusters = connectedClusters.stream()
                 .map(connected -> connected.watched(new SystemResolver()))
                 .toList();
         var shown = new HashMap<String, String>();
         while (true) {
-            var all = look(looks, clusters);
+            var all = look(observer, clusters);
             for (var told : all) {
                 if (!told.state().equals(shown.put(told.seen().name().value(), told.state()))) {
                     print(told);
                 }
             }
-            all = followedUp(looks, all);
+            all = followedUp(observer, all);
             if (!call.watch() || streams.out().checkError()) {
                 return all.stream().allMatch(Told::healthy) ? Exit.GOOD : Exit.BAD;
             }
@@ -128,10 +128,11 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         }
     }
 
-    private List<Told> look(Checkups looks, List<Watched> clusters) throws InterruptedException {
+    private List<Told> look(Observer observer, List<Watched> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
-                var seen = looks.at(cluster, question.details());
+                var seen = observer.observe(
+                        cluster, new Purpose.Answer(List.of(), UnaryOperator.identity()), question.details());
                 return new Told(
                         cluster,
                         seen,
@@ -142,7 +143,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     }
 
     /// Takes the second sample only where the answer has announced it, so that a known cause ends the command at once.
-    private List<Told> followedUp(Checkups looks, List<Told> all) throws InterruptedException {
+    private List<Told> followedUp(Observer observer, List<Told> all) throws InterruptedException {
         if (call.watch()) {
             return all;
         }
@@ -150,7 +151,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             if (!told.report().moreFollows()) {
                 return told;
             }
-            var seen = looks.again(told.cluster(), told.seen());
+            var seen = observer.observe(told.cluster(), new Purpose.SecondSample(told.seen()));
             return new Told(
                     told.cluster(),
                     seen,
@@ -166,7 +167,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     }
 
     private Planner planner(Watched cluster) {
-        var planner = new Planning(Runbooks.all()).of(new PlanningFacts(cluster, clock), question);
+        var planner = new Planning(Runbooks.all()).forAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutReading() : planner;
     }
 

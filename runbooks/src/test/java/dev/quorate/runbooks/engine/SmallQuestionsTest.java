@@ -10,6 +10,7 @@ import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.NoticeLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Incoming.Manner;
@@ -100,8 +101,8 @@ final class SmallQuestionsTest {
             var lines = IntStream.range(0, 500)
                     .mapToObj(number -> new LogLine(bot.clock.now(), "error " + number + " x".repeat(number)))
                     .toList();
-            var seen = new Observer(bot.watched(), bot.clock)
-                    .look(List.of())
+            var seen = new Observer(bot.clock)
+                    .observe(bot.watched(), Purpose.DECISION)
                     .with(new Examination(Map.of(new Address("10.0.1.2"), new HostExam(lines)), Map.of(), List.of()));
             var logs = Questions.all().stream()
                     .filter(question -> question.phrase().head().equals("logs"))

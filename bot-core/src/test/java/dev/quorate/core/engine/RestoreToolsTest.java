@@ -1,4 +1,4 @@
-package dev.quorate.core.observe;
+package dev.quorate.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,8 @@
-package dev.quorate.core.observe;
+package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Probe;
@@ -9,31 +10,26 @@ import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 
-/// Makes a plan that restores name tools that run. A look only lists the candidates, because trying one may take the
-/// start of a container.
-public record RestoreTools(HostReader hosts) {
+/// Makes a plan that restores name tools that run. A look only lists the candidates, because trying one may take
+/// the start of a container.
+record RestoreTools(HostReader hosts) {
     private static final Duration HOST = Duration.ofSeconds(20);
 
-    /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the trial of the
-    /// plan says why they fail.
-    public Planned plan(Function<ClusterState, Planned> runbook, ClusterState seen) throws InterruptedException {
+    /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the trial of
+    /// the plan says why they fail.
+    Planned plan(Function<ClusterState, Planned> runbook, ClusterState seen) throws InterruptedException {
         var planned = runbook.apply(seen);
         var named = planned instanceof Plan plan ? named(plan) : List.<Probe.RestoreTool>of();
         if (named.isEmpty()) {
             return planned;
         }
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var narrowed = seen;
-            for (var view : Observer.all(named.stream()
-                    .map(tool -> threads.submit(() -> narrowed(tool, seen)))
-                    .toList())) {
-                narrowed = view.map(narrowed::with).orElse(narrowed);
-            }
-            return runbook.apply(narrowed);
+        var narrowed = seen;
+        for (var view : BatchRunner.mapAtOnce(named, tool -> narrowed(tool, seen))) {
+            narrowed = view.map(narrowed::with).orElse(narrowed);
         }
+        return runbook.apply(narrowed);
     }
 
     private static List<Probe.RestoreTool> named(Plan plan) {

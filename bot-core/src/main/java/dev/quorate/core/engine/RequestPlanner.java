@@ -1,0 +1,49 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.ProvenRestore;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Disk;
+
+/// Makes the plan that a person has requested, and runs its preflight check.
+record RequestPlanner(Planning planning, ClusterReader cluster, Disk disk, Clock clock) {
+    /// `seen` is the observation with all that was read for the runbook.
+    record Attempt(Planned planned, ClusterState seen) {}
+
+    ClusterState observe(ParsedCommand.Wanted wanted) throws InterruptedException {
+        return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.runbook(wanted)));
+    }
+
+    /// `withPast` is `seen` with what the bot remembers of the cluster.
+    Attempt plan(ParsedCommand.Wanted wanted, String asker, ClusterState seen, ClusterState withPast)
+            throws InterruptedException {
+        var runbook = planning.runbook(wanted);
+        var objection = Planning.objection(runbook, cluster.inventory(), withPast);
+        if (objection.isPresent()) {
+            return new Attempt(objection.get(), withPast);
+        }
+        var slots = new TypedNames(cluster.names(), seen).in(wanted.slots());
+        var ask = new Ask(wanted.runbook(), seen.name(), slots, wanted.reason(), asker);
+        var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(withPast, runbook));
+        var planned = AnotherCluster.unlessForAnother(
+                new RestoreTools(cluster.hosts()).plan(state -> runbook.plan(ask, state), complete), withPast);
+        if (planned instanceof Plan plan) {
+            var readiness = new Trials(cluster.etcd(), cluster.hosts()).of(plan, 1, seen);
+            var explained = new PlanCauses(runbook, complete, planning.of(cluster.inventory())).on(plan);
+            planned = readiness.decide(new ProvenRestore(seen).on(explained));
+        }
+        return new Attempt(
+                planned instanceof Plan plan && !wanted.preview()
+                        ? new SnapshotSpace(disk).checked(plan, seen)
+                        : planned,
+                complete);
+    }
+}

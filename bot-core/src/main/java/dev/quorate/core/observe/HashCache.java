@@ -1,0 +1,80 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// Compares the members' data hashes for a question, but only if no client would notice: the database must be
+/// small, and hashing is not repeated within a minute unless the members change.
+final class HashCache {
+    /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
+    static final long MOST_BYTES = 64L << 20;
+
+    private static final Duration AGAIN = Duration.ofMinutes(1);
+
+    private final Clock clock;
+    private final Map<ClusterName, EqualHashes> known = new ConcurrentHashMap<>();
+
+    /// Hashes that were equal, and when they were asked for.
+    private record EqualHashes(Map<MemberId, DataHash> hashes, Duration at) {}
+
+    HashCache(Clock clock) {
+        this.clock = clock;
+    }
+
+    ClusterState addIfCheap(ClusterReader cluster, ClusterState earlier) throws InterruptedException {
+        if (!(earlier.health() instanceof ClusterHealth.Clear health)) {
+            return earlier;
+        }
+        var seen = new LaggingVoters(cluster.etcd()).askAgain(earlier);
+        var members = MemberData.of(seen, health);
+        // While the alarm is raised etcd takes no writes, so nobody waits for a hash.
+        if (!health.isCorrupt()) {
+            if (health.isAll(Generation.V2)) {
+                return withoutHashes(seen, members, "the keys of etcd 2 are only read at the end of a plan");
+            }
+            var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
+            if (most > MOST_BYTES) {
+                return withoutHashes(
+                        seen, members, (most >> 20) + " MiB are in use, and writes wait while a member hashes them");
+            }
+            var before = known.get(seen.name());
+            if (before != null && isStillGood(before, members)) {
+                return seen.with(before.hashes());
+            }
+        }
+        var hashed = new Hashes(cluster, clock).in(seen);
+        if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
+            known.put(seen.name(), new EqualHashes(hashed.hashes(), clock.elapsed()));
+        }
+        return hashed;
+    }
+
+    private boolean isStillGood(EqualHashes before, List<MemberData> members) {
+        return clock.elapsed().compareTo(before.at().plus(AGAIN)) < 0
+                && before.hashes().keySet().equals(memberIds(members));
+    }
+
+    private static Set<MemberId> memberIds(List<MemberData> members) {
+        return members.stream().map(one -> one.member().id()).collect(Collectors.toSet());
+    }
+
+    private static ClusterState withoutHashes(ClusterState seen, List<MemberData> members, String why) {
+        var none = new HashMap<MemberId, DataHash>();
+        members.forEach(one -> none.put(one.member().id(), new DataHash.Unable(why)));
+        return seen.with(none);
+    }
+}

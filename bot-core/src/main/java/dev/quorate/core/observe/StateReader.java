@@ -1,0 +1,162 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+
+/// Reads all endpoints and hosts of a cluster in parallel, each with its own deadline. Contradictory answers are
+/// read again before they are trusted, because endpoints may differ briefly while a change is being applied. So are
+/// answers during an election.
+record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
+    private static final Duration BETWEEN = Duration.ofMillis(150);
+    private static final int MOST_READS = 4;
+
+    ClusterState readAll(List<HostFocus> focus) throws InterruptedException {
+        var asked = cluster.inventory();
+        var seen = readUntilStable(focus, asked.hosts(), List.of());
+        return cluster.names().learn(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
+                ? readUntilStable(focus, cluster.inventory().hosts(), List.of())
+                : seen;
+    }
+
+    /// Members can be too busy for both deadlines and still serve. So before a look says "without quorum" of a
+    /// majority whose etcd is seen to run, these members get one long deadline.
+    private boolean isMajorityOnlySlow(ClusterState seen) throws InterruptedException {
+        var late = seen.endpoints().stream()
+                .filter(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
+                .map(EndpointView::endpoint)
+                .filter(url -> seen.unit(url.address())
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent())
+                .toList();
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
+                || 2 * late.size() <= seen.endpoints().size()) {
+            return false;
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return new Patience(cluster, clock, mode, threads).answerAtLast(late);
+        }
+    }
+
+    /// All endpoints and no host.
+    ClusterState readEndpoints() throws InterruptedException {
+        var seen = readOnce(List.of(), Set.of());
+        return hasLeaderWithoutReads(seen) || spansElection(seen) ? readOnce(List.of(), Set.of()) : seen;
+    }
+
+    ClusterState readEndpointsOnce(Duration deadline) throws InterruptedException {
+        var at = clock.now();
+        var views = BatchRunner.mapAtOnce(
+                cluster.inventory().endpoints(), url -> cluster.etcd().look(url, deadline));
+        return new ClusterState(cluster.inventory().name(), at, views, List.of(), List.of());
+    }
+
+    /// Whether the cluster has a quorum, but a member that answers seems down only by the leader or term that it
+    /// names. Members are not read at one moment. A member that is cut off stays so, and is therefore not waited
+    /// for.
+    private static boolean spansElection(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                && seen.answered().stream()
+                        .map(EndpointView.Answered::status)
+                        .filter(status -> clear.member(status.memberId())
+                                .filter(member -> member.started() && !clear.healthy(member))
+                                .isPresent())
+                        .anyMatch(status -> !clear.isFollowedBy(status)
+                                || seen.answeringAs(clear.leader()).isEmpty());
+    }
+
+    /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time
+    /// for the read on its handshakes, so one such look does not prove that the quorum is lost.
+    private static boolean hasLeaderWithoutReads(ClusterState seen) {
+        return seen.mayBeElecting()
+                && 2
+                                * seen.answered().stream()
+                                        .filter(view -> !view.status().leader().equals(MemberId.NOBODY))
+                                        .count()
+                        > seen.endpoints().size();
+    }
+
+    /// Reads all endpoints again, and the hosts in `stale`. The other hosts keep their views and evidence from
+    /// `known`.
+    ClusterState refresh(List<HostFocus> focus, Set<Address> stale, ClusterState known) throws InterruptedException {
+        var fresh = readUntilStable(focus, stale, known.hosts());
+        var hosts = known.hosts().stream()
+                .map(old -> fresh.host(old.address()).orElse(old))
+                .toList();
+        return new ClusterState(fresh.name(), fresh.at(), fresh.endpoints(), hosts, fresh.snapshots());
+    }
+
+    /// Reads all endpoints again after one host was read. The observation is as old as that host's view.
+    ClusterState refreshAround(HostView visited, List<HostFocus> planned, ClusterState known)
+            throws InterruptedException {
+        var fresh = readUntilStable(planned, Set.of(), known.hosts());
+        return new ClusterState(
+                fresh.name(),
+                visited.evidence().at(),
+                fresh.endpoints(),
+                known.with(visited).hosts(),
+                fresh.snapshots());
+    }
+
+    /// `known`: the hosts as they were seen before, for a look that does not visit them all.
+    ClusterState readUntilStable(List<HostFocus> focus, Set<Address> visited, List<HostView> known)
+            throws InterruptedException {
+        var begun = clock.elapsed();
+        var seen = readOnce(focus, visited);
+        var elected = begun.plus(
+                ElectionTimeout.on(known.isEmpty() ? seen.hosts() : known).forElection());
+        for (var reads = 1; shouldReadAgain(seen, reads, elected); reads++) {
+            clock.pause(BETWEEN);
+            seen = readOnce(focus, visited);
+        }
+        if (spansElection(seen)) {
+            clock.pause(BETWEEN);
+            return readOnce(focus, visited);
+        }
+        return seen;
+    }
+
+    private boolean shouldReadAgain(ClusterState seen, int reads, Duration elected) {
+        return switch (seen.health()) {
+            case ClusterHealth.Blind _ -> reads < MOST_READS;
+            case ClusterHealth.NoQuorum _ ->
+                (reads == 1 && hasLeaderWithoutReads(seen))
+                        || (seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0);
+            case ClusterHealth.Clear _ -> false;
+        };
+    }
+
+    private ClusterState readOnce(List<HostFocus> focus, Set<Address> visited) throws InterruptedException {
+        var at = clock.now();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var patience = new Patience(cluster, clock, mode, threads);
+            var visits = visited.stream()
+                    .map(host -> patience.visit(host, findFocus(host, focus)))
+                    .toList();
+            var snapshots = cluster.etcd().snapshots();
+            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints(), visits));
+            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory()), visits));
+            var hosts = patience.end(visits, views);
+            patience.ask(UnlistedEndpoints.withoutList(views, hosts, focus, cluster.inventory()), visits).stream()
+                    .filter(EndpointView.Answered.class::isInstance)
+                    .forEach(views::add);
+            return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
+        }
+    }
+
+    private static Optional<HostFocus> findFocus(Address host, List<HostFocus> focus) {
+        return focus.stream().filter(one -> one.address().equals(host)).findFirst();
+    }
+}
