@@ -30,8 +30,8 @@ record WayOut(Optional<Path> caFile) {
         return Network.of(System.getenv(), caFile);
     }
 
-    /// Tries the way to each URL, and then makes the chat's own checks. Those would only repeat that the first URL is
-    /// blocked, in worse words.
+    /// Tests the connection to each URL, and then runs the chat's own checks. Those are skipped if the first URL is
+    /// blocked, because they would only repeat that less clearly.
     List<CheckResult> examine(List<String> urls, Examination chat) throws IOException {
         Network network;
         try {
@@ -52,7 +52,7 @@ record WayOut(Optional<Path> caFile) {
         return results.stream().distinct().toList();
     }
 
-    /// Says nothing about a direct way that works.
+    /// Returns empty for a direct connection that works.
     private static Optional<CheckResult> tried(Network network, URI url, boolean isApi) {
         var proxy = network.proxyFor(url);
         if (proxy.isEmpty()

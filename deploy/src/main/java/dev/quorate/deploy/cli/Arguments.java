@@ -1,7 +1,6 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.command.Suggestion;
-import dev.quorate.core.port.Clock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,28 +29,31 @@ final class Arguments {
         }
         parsed = last;
         asksVersion = whole.isVersionHelpRequested();
-        // Next to --help, picocli lets unknown words pass.
+        // With --help, picocli does not report unknown words.
         if (!last.unmatched().isEmpty()) {
             throw unknown(last.commandSpec().commandLine(), last.unmatched().getFirst());
         }
     }
 
-    static Arguments parse(String... words) {
+    static Arguments parse(CommandLine parser, String... words) {
         try {
-            return new Arguments(CommandList.parser().parseArgs(words));
+            return new Arguments(parser.parseArgs(words));
         } catch (ParameterException e) {
             throw explain(e);
         }
     }
 
-    Command command(Clock clock, Streams streams) {
-        if (asksVersion) {
-            return new VersionCommand(streams);
-        }
-        if (parsed.isUsageHelpRequested()) {
-            return new HelpCommand(parsed.commandSpec().commandLine(), streams);
-        }
-        return ((Usage) parsed.commandSpec().userObject()).factory().of(this, clock, streams);
+    boolean asksVersion() {
+        return asksVersion;
+    }
+
+    /// Returns the command whose help was asked for, if any.
+    Optional<CommandLine> helpTopic() {
+        return Optional.of(parsed.commandSpec().commandLine()).filter(_ -> parsed.isUsageHelpRequested());
+    }
+
+    Usage usage() {
+        return (Usage) parsed.commandSpec().userObject();
     }
 
     boolean has(Option<?> option) {
@@ -96,7 +98,7 @@ final class Arguments {
         return wrong(parsed.commandSpec().commandLine(), what);
     }
 
-    /// A shell leaves the `~` of `--config=~/x` alone. As a name it would make a folder that nobody dares to remove.
+    /// Expands `~/`, which a shell does not do in `--config=~/x`. Otherwise we would create a folder named `~`.
     static Path path(String typed) {
         return Path.of(typed.startsWith("~/") ? System.getProperty("user.home") + typed.substring(1) : typed);
     }

@@ -37,7 +37,7 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
             .taking(FILES)
             .asIn("check", "check etcd.service etcd.env", "check upgrade 3.6");
 
-    /// The timeout of each look.
+    /// The timeout of each observation.
     static final Duration LOOK = Duration.ofSeconds(10);
 
     private static Command of(Arguments given, Clock clock, Streams streams) {

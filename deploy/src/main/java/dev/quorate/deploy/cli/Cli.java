@@ -23,7 +23,7 @@ public final class Cli {
             return streams.misused(CommandList.WELCOME);
         }
         try {
-            return Arguments.parse(arguments).command(clock, streams).run();
+            return CommandList.parse(clock, streams, arguments).run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Exit.BAD;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.cli;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.setup.CannotSetUp;
 
-/// One call of a command of `quorate`. The class also declares the command's [Usage], which [CommandList] lists.
+/// One call of a command of `quorate`. The class also declares the command's [Usage].
 interface Command {
     /// Returns the exit code.
     int run() throws InterruptedException, CannotSetUp;

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.port.Clock;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -52,6 +53,17 @@ final class CommandList {
         """;
 
     private CommandList() {}
+
+    /// Returns the command that a command line names.
+    static Command parse(Clock clock, Streams streams, String... words) {
+        var given = Arguments.parse(parser(), words);
+        if (given.asksVersion()) {
+            return new VersionCommand(streams);
+        }
+        return given.helpTopic()
+                .<Command>map(topic -> new HelpCommand(topic, streams))
+                .orElseGet(() -> given.usage().factory().of(given, clock, streams));
+    }
 
     static CommandLine parser() {
         var spec = USAGE.spec()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What `health` and `diagnose` look at, and how they print it. `config` is empty where none was named.
+/// What `health` and `diagnose` observe, and how they print it. `config` is empty where none was named.
 record LookOptions(Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json) {
     private static final Option<Boolean> WATCH = Option.flag("--watch", "Look every 2 s, and print each change.");
 

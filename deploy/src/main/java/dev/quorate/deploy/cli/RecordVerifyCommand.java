@@ -58,7 +58,7 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
         return doubts.isEmpty() ? "" : "." + doubts;
     }
 
-    /// An older copy matches its hashes too.
+    /// Returns a warning if the store is an older copy, which matches its hashes too.
     private String older(SqlJournal journal) {
         return LostEvents.in(
                         journal, LostEvents.bookmark(ConfigurationFile.readStore(given.config())), Optional.empty())

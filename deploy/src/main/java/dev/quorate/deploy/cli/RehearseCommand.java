@@ -37,7 +37,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
 
     private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
 
-    /// How long the page outlasts the story.
+    /// How long the web page stays up after the repair.
     private static final Duration STAY = Duration.ofMinutes(15);
 
     private interface Play {
@@ -153,6 +153,6 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
 
     private ChatCommand chat(String person, String... options) {
         var words = Stream.concat(Stream.of("chat", "--socket=" + socket, "--as=" + person), Stream.of(options));
-        return new ChatCommand(Arguments.parse(words.toArray(String[]::new)), streams);
+        return new ChatCommand(Arguments.parse(CommandList.parser(), words.toArray(String[]::new)), streams);
     }
 }

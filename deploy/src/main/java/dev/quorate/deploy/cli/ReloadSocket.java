@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The socket by which `quorate reload` has the bot reload and learns the outcome, which a signal cannot tell. The
-/// client
-/// sends one byte. The answer is `reloaded`, or one line for each cause. Only the bot's user and root can connect.
+/// The socket through which `quorate reload` triggers a reload and learns the outcome, which a signal cannot report.
+/// The client sends one byte. The answer is `reloaded`, or one line for each cause of failure. Only the bot's user and
+/// root can connect.
 final class ReloadSocket {
     /// How long the bot tries. With the client's margin, that is within the 90 s that systemd gives a reload.
     static final Duration LONGEST = Duration.ofSeconds(65);
@@ -49,9 +49,8 @@ final class ReloadSocket {
         return new ReloadSocket(runtimeFolder().orElseGet(store::folder).resolve(name(config)));
     }
 
-    /// Returns where the bot that was started with this file listens, or will once it has started. The file is asked
-    /// last,
-    /// because the bot must also hear of a file that is broken or names another store.
+    /// Returns where the bot that was started with this file listens, or will once it has started. The file is read
+    /// last, because a reload must also reach the bot if the file is broken or names another store.
     static Path find(Path config) {
         var name = name(config);
         return runtimeFolder()
@@ -138,7 +137,7 @@ final class ReloadSocket {
         }
     }
 
-    /// A second bot only connects to see whether this one lives, and asks nothing.
+    /// A client that sends nothing is a second bot, which checks whether this one is alive.
     private static void answer(SocketChannel client, Supplier<List<String>> reload) {
         try (client) {
             if (client.read(ByteBuffer.allocate(1)) == 1) {

@@ -14,7 +14,7 @@ import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.Provisioning;
 import java.util.List;
 
-/// `quorate render`: looks at a cluster and prints the files of a host that is to join it.
+/// `quorate render`: observes a cluster and prints the files of a host that is to join it.
 record RenderCommand(Arguments given, Clock clock, Streams streams) implements Command {
     private static final Option<HostForm> FORM = Option.of(
             "--form",

@@ -2,6 +2,7 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.SighupHandler;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.deploy.config.Configuration;
@@ -113,7 +114,8 @@ final class Serving {
         } while (takeReloaded());
     }
 
-    /// A reloaded file can be right and still name what cannot be opened. That must not leave the open runs alone.
+    /// Reverts to the previous configuration if a valid file names something that cannot be opened, so that the open
+    /// runs are not left without a bot.
     private synchronized boolean goBack(Exception cause) {
         var before = reloads.giveUp(configuration, String.valueOf(cause.getMessage()));
         if (before.isEmpty()) {
@@ -179,8 +181,9 @@ final class Serving {
     }
 
     private String ready() {
-        var count = configuration.clusters().size();
-        return "quorate " + Build.running().version() + " ready, " + count + (count == 1 ? " cluster" : " clusters")
+
+        return "quorate " + Build.running().version() + " ready, "
+                + Amounts.count(configuration.clusters().size(), "cluster")
                 + configuration
                         .chats()
                         .console()

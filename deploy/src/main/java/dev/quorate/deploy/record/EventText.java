@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Describes one event for an auditor: who, what, the proof, how long. Pure.
+/// Describes one event for an auditor: who, what, the evidence, how long. Pure.
 ///
 /// - `took`: the time since the step started, if the event is about a started step
 /// - `total`: the time since the run was permitted, or else asked for
@@ -125,7 +125,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 + evidence(event);
     }
 
-    /// How the line of a proof ends.
+    /// The bracketed evidence at the end of a verified step's line.
     static String evidence(RunEvent.Verified event) {
         return " [" + event.evidence().source() + " at "
                 + Times.milli(event.evidence().at()) + " in "

@@ -95,7 +95,12 @@ public final class IncidentExport {
         var lines = new ArrayList<String>();
         for (var told : history.incident().all(IncidentEvent.Diagnosed.class)) {
             lines.add(Times.second(told.at()));
-            told.event().text().lines().map(markup.veil()).map(Escaped::line).forEach(line -> lines.add("  " + line));
+            told.event()
+                    .text()
+                    .lines()
+                    .map(markup.redactor())
+                    .map(Escaped::line)
+                    .forEach(line -> lines.add("  " + line));
         }
         return lines;
     }

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/// The parts that the exports of runs and of incidents share. Texts from people and hosts pass through `veil`, and
-/// stay text.
-record Markup(UnaryOperator<String> veil) {
+/// The parts that the exports of runs and of incidents share. Texts from people and hosts are redacted and
+/// escaped.
+record Markup(UnaryOperator<String> redactor) {
 
     /// A code span, where Markdown syntax has no effect.
     String code(String text) {
-        return "`" + Escaped.line(veil.apply(text)).replace('`', '\'') + "`";
+        return "`" + Escaped.line(redactor.apply(text)).replace('`', '\'') + "`";
     }
 
     String html(String text) {
-        return escaped(Escaped.line(veil.apply(text)));
+        return escaped(Escaped.line(redactor.apply(text)));
     }
 
     List<String> factsAsMarkdown(Map<String, String> facts) {

@@ -40,7 +40,7 @@ public final class RunExport {
         this(entries, sealed, UnaryOperator.identity());
     }
 
-    /// For Markdown and HTML, `sealed` may be empty, and texts pass through `veil`.
+    /// For Markdown and HTML, `sealed` may be empty, and texts are redacted.
     RunExport(List<Entry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
         this.veil = veil;
         markup = new Markup(veil);

@@ -78,7 +78,7 @@ public final class RunHistory {
                 .toList();
     }
 
-    /// For the web page, whose timeline shows what the brackets after a proof would say.
+    /// For the web page, without the bracketed evidence of each verified step, which its timeline shows.
     List<RunTexts.Told> told() {
         return told.stream()
                 .flatMap(event -> event.lines().stream()

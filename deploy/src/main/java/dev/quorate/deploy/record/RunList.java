@@ -38,11 +38,9 @@ public final class RunList {
     }
 
     /// Which runs are listed.
-    public record Filter(Instant since, Optional<String> cluster, int limit) {
-        public static final Filter ALL = new Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE);
-    }
+    public record Filter(Instant since, Optional<String> cluster, int limit) {}
 
-    /// Only the runs whose headings do not tell their end are read whole.
+    /// Reads a run's events only if its heading does not say how it ended.
     public static RunList of(SqlJournal journal, Filter filter) {
         var headings = journal.headings();
         return new RunList(

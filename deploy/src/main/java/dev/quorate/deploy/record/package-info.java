@@ -1,5 +1,5 @@
-/// Prints the durable record for people and scripts: the list of runs, and everything that happened in one. This
-/// package reads a Journal and must never append to it.
+/// Prints the audit record for people and scripts: the list of runs, and everything that happened in one. This
+/// package must never append to it.
 @NullMarked
 package dev.quorate.deploy.record;
 

@@ -44,7 +44,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The fully wired engine and its life cycle, from first reading the journal to the last message in the rooms.
+/// The fully wired engine and its life cycle, from first reading the audit record to the last message in the rooms.
 final class Bot {
     private static final Logger LOG = LoggerFactory.getLogger(Bot.class);
 
@@ -56,7 +56,7 @@ final class Bot {
     private static final Duration COUNT = Duration.ofSeconds(5);
     private static final Duration TRIM = Duration.ofMinutes(1);
 
-    /// Two for each cluster, plus a few.
+    /// The limit of open resources. A bot has two for each cluster, plus a few.
     private static final int MOST_OPENED = 100_000;
 
     /// The resources to close at the end, in reverse order. A signal may close them while we are still opening more.
@@ -76,7 +76,8 @@ final class Bot {
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
-    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
+    /// Wires everything around the store, which is closed with the bot. Sends no messages yet.
+    Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
         this.web = web;
         this.reloads = reloads;
         this.configuration = configuration;
@@ -112,17 +113,6 @@ final class Bot {
         services.forEach(this::open);
     }
 
-    /// Wires everything around the journal, which is closed with the bot. Sends no messages yet.
-    static Bot wired(
-            Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
-        return new Bot(configuration, store, access, clock, web, reloads);
-    }
-
-    /// For a configuration without `http`.
-    static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock) {
-        return wired(configuration, store, access, clock, new Web(), new Reloads(clock));
-    }
-
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
     ///
     /// - `beforeListening`: stops whatever has been listening in this bot's place
@@ -136,10 +126,12 @@ final class Bot {
     }
 
     private void begin(Runnable beforeListening) throws CannotListen {
-        var chats = new ArrayList<ChatPort>(consoles.stream().map(this::shared).toList());
+        var chats = new ArrayList<ChatPort>();
+        // With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
+        consoles.forEach(console -> chats.add(store.lease().isPresent() ? new ChatPort.Shared(console) : console));
         services.forEach(service -> chats.add(service.chat()));
         engine.connect(chats);
-        // Open runs do not wait for a look at a hundred other clusters.
+        // Open runs do not wait until a hundred other clusters have been observed.
         if (configuration.clusters().size() <= FEW_CLUSTERS) {
             warmUp();
         } else if (!configuration.clusters().stream()
@@ -162,7 +154,7 @@ final class Bot {
                     "old lines for other consoles",
                     () -> whileLeading(() -> Relay.trim(store.journal().outbox(), console.chat()))));
         }
-        open(web.whileLeading(routes()));
+        open(web.whileLeading(site.map(Site::routes).orElse(Routes.NONE)));
         beforeListening.run();
         for (var console : consoles) {
             console.listen(engine);
@@ -192,11 +184,6 @@ final class Bot {
             every(COUNT, "backlogs", () -> whileLeading(backlogs::count));
         }
         return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latest, heartbeat);
-    }
-
-    /// What only the leading bot answers over HTTP.
-    private Routes routes() {
-        return site.map(Site::routes).orElse(Routes.NONE);
     }
 
     private Site site(PageAddress address) {
@@ -275,11 +262,6 @@ final class Bot {
             }
         });
         opened.push(thread::interrupt);
-    }
-
-    /// With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
-    private ChatPort shared(ConsoleChat console) {
-        return store.lease().isPresent() ? new ChatPort.Shared(console) : console;
     }
 
     private void whileLeading(Runnable work) {

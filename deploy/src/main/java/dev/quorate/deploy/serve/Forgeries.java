@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks for rows that no bot wrote. Each case is logged. The rooms are notified at most once an hour, so that a
+/// Checks for rows that no bot wrote. Each case is logged. The rooms are notified at most once an hour, so that a
 /// forger cannot flood them.
 final class Forgeries {
     private static final Logger LOG = LoggerFactory.getLogger(Forgeries.class);

@@ -56,11 +56,6 @@ public final class LeadershipLoop {
         storeless = new StorelessWatch(configuration, access, clock);
     }
 
-    /// For a configuration without `http`.
-    LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
-        this(configuration, access, clock, new Web(), new Reloads(clock), ready);
-    }
-
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
     /// call.
     public void begin() throws CannotListen, InterruptedException {
@@ -132,7 +127,7 @@ public final class LeadershipLoop {
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
             });
-            return new Turn(Bot.wired(configuration, store, access, clock, web, reloads), whenQuiet);
+            return new Turn(new Bot(configuration, store, access, clock, web, reloads), whenQuiet);
         } catch (RuntimeException e) {
             store.journal().close();
             whenQuiet.run();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-/// What a process carries from one configuration to the next: how the last reload ended, and where the record ended.
+/// The state that survives a reload: the outcome of the last reload, and the audit record's last event.
 /// It calls nothing under its lock, so any thread may use it at any time.
 public final class Reloads {
     private static final Duration REMINDER = Duration.ofHours(1);
@@ -89,7 +89,7 @@ public final class Reloads {
         return left.map(Left::end);
     }
 
-    /// Whether a record that ends here was handed over by a reload just now.
+    /// Whether this is the last event of a bot that was stopped for a reload just now.
     synchronized boolean isHandedOver(Checkpoint end) {
         return attempt.isPresent()
                 && left.filter(last -> last.end().equals(end))

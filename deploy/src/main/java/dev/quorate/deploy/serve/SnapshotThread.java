@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the schedule of snapshots. It has threads of the system, because it hashes and encrypts for minutes, and a
-/// virtual one would keep the runs from their carrier meanwhile.
+/// Runs the schedule of snapshots. It uses platform threads, because it hashes and encrypts for minutes, and a virtual
+/// thread would occupy a carrier that the runs need.
 final class SnapshotThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
     private static final Duration TICK = Duration.ofSeconds(1);

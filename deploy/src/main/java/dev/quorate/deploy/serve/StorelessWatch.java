@@ -39,8 +39,8 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches the clusters while the database is away, so that this bot cannot lead. A database under Patroni goes away
-/// exactly when etcd loses its quorum. It hears nobody, can change nothing, and tells only what is critical.
+/// Watches the clusters while the database is unreachable and no bot can lead. A database under Patroni fails exactly
+/// when etcd loses its quorum. This watch takes no commands, can change nothing, and posts only critical incidents.
 final class StorelessWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StorelessWatch.class);
     private static final String NO_COMMANDS =
@@ -65,12 +65,12 @@ final class StorelessWatch implements AutoCloseable {
         this.clock = clock;
     }
 
-    /// Takes over each `quiet` from a turn as leader that ends.
+    /// Keeps the periods that people set with `quiet` while this bot was the leader.
     synchronized void keepQuiets(Map<ClusterName, Instant> ends) {
         quiets = Map.copyOf(ends);
     }
 
-    /// Returns, once, the incidents of its last turn that were critical. Call it after `close`.
+    /// Returns the critical incidents since the last `start`, and forgets them. Call it after `close`.
     synchronized List<Incident> takeIncidents() {
         var seen = clock.elapsed().minus(closedAt).compareTo(UNTIL_LEADING) < 0 ? incidents : IncidentJournal.NONE;
         incidents = IncidentJournal.NONE;
@@ -145,7 +145,7 @@ final class StorelessWatch implements AutoCloseable {
         }
     }
 
-    /// Without the store it is unknown what people have been told, so lesser trouble would only be repeated.
+    /// Without the store it is unknown what people have been told, so lesser incidents would be repeated.
     private record CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room, Set<String> passed)
             implements ChatPort.Live {
         CriticalOnly(String chat, BiConsumer<Place, Notice.Incident> room) {

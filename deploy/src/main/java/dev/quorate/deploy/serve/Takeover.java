@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands the record from whoever wrote it last to a starting engine, and says so if it has gone back in time.
+/// Recovers a starting engine from the audit record, and warns if the store was rolled back to an older copy.
 final class Takeover implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
@@ -28,7 +28,7 @@ final class Takeover implements AutoCloseable {
         this.reloads = reloads;
     }
 
-    /// The evidence is given up last, so that a crash in between finds it again.
+    /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
         var lost = LostEvents.in(journal, bookmark, reloads.leftAt());
         if (lost.isPresent()) {

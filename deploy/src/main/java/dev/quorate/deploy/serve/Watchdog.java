@@ -38,7 +38,7 @@ public final class Watchdog {
                         new NotifySocket(socket), Duration.of(Long.parseLong(micros), ChronoUnit.MICROS), pulse));
     }
 
-    /// On a thread of the system, because virtual ones wait while a start keeps all processors busy.
+    /// Uses a platform thread, because virtual ones wait while a start keeps all processors busy.
     public void start(Clock clock) {
         Thread.ofPlatform().daemon().name("watchdog").start(() -> {
             try {

@@ -2,7 +2,6 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.HttpSettings;
-import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.OwnNames;
@@ -35,12 +34,7 @@ public final class Web implements AutoCloseable {
         monitoring = new Monitoring(pulse, version, clock);
     }
 
-    /// For a bot that is part of a test.
-    public Web() {
-        this("unpackaged", new SystemClock());
-    }
-
-    /// Whether the process works. It is kept also without a listener, for systemd.
+    /// The liveness of the process. systemd's watchdog needs it even without a listener.
     public Pulse pulse() {
         return pulse;
     }

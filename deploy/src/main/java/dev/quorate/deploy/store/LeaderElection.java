@@ -78,7 +78,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /// Tries once to lead, and returns the turn on success. The lease is then renewed until it is lost.
+    /// Tries once to lead, and returns the term on success. The lease is then renewed until it is lost.
     public Optional<Term> lead() {
         return look().map(journal -> {
             LOG.info(
@@ -88,12 +88,7 @@ public final class LeaderElection implements AutoCloseable {
         });
     }
 
-    /// Keeps trying until this bot leads.
-    public Term await() throws InterruptedException {
-        return await(() -> {});
-    }
-
-    /// Runs `afterEachTry` after each try that has failed.
+    /// Keeps trying until this bot leads. Runs `afterEachTry` after each try that has failed.
     public Term await(Runnable afterEachTry) throws InterruptedException {
         while (true) {
             var term = lead();
@@ -110,7 +105,7 @@ public final class LeaderElection implements AutoCloseable {
         return standby.store();
     }
 
-    /// Who leads, as of the last look; empty if nobody did.
+    /// Who leads, as of the last poll; empty if nobody did.
     public Optional<String> leader() {
         return standby.leader();
     }
@@ -120,7 +115,7 @@ public final class LeaderElection implements AutoCloseable {
         return isStoreAway;
     }
 
-    /// A leader's turn.
+    /// One period of leadership, from acquiring the lease to losing it.
     public record Term(OpenStore open, PostgresqlJournal journal, Thread beats) {
         /// Blocks until the lease is lost, and returns the reason.
         public String awaitEnd() throws InterruptedException {
@@ -130,7 +125,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /// Releases the lease of a bot with nothing in progress, so that the next bot need not wait for it to expire. If
-    /// the store is down, the release is retried with each look until the store answers.
+    /// the store is down, the release is retried with each poll until the store answers.
     public void giveBack(Term term) {
         try {
             term.journal().giveBack();
@@ -182,7 +177,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /// Sleeps until the next heartbeat. Checks the lease every second, so a turn ends within a second of losing it.
+    /// Sleeps until the next heartbeat. Checks the lease every second, so a term ends within a second of losing it.
     private void rest(Lease lease) throws InterruptedException {
         var left = store.lease().dividedBy(BEATS);
         while (left.isPositive() && lease.isHeld()) {

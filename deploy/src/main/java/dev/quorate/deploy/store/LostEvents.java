@@ -8,7 +8,7 @@ import dev.quorate.journal.SqlJournal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Tells whether a record is an older copy, where anything shows it.
+/// Finds evidence that the store was rolled back to an older copy.
 public final class LostEvents {
     private LostEvents() {}
 

@@ -22,11 +22,8 @@ import java.util.Optional;
 /// - `folder`: this bot's own
 /// - `lease`: the lease by which it leads; empty if the store allows only one bot
 public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) {
-    /// Opens the file for the only bot that uses it.
-    public static OpenStore alone(Store.Sqlite store) {
-        return alone(store, SqliteJournal.open(store.file()));
-    }
 
+    /// For a file that only this bot uses.
     public static OpenStore alone(Store.Sqlite store, SqliteJournal journal) {
         return new OpenStore(journal, store.folder(), Optional.empty());
     }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Connections to all clusters for a command that only looks. They are closed when it is done.
+/// Connections to all clusters for a command that only reads. They are closed when it is done.
 public final class ClusterConnections implements AutoCloseable {
     private final List<EtcdByGeneration> etcds = new ArrayList<>();
     private final List<SshHosts> hosts = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class ClusterConnections implements AutoCloseable {
         return connectedClusters;
     }
 
-    /// All where no name is given. Letter case counts only between two clusters that differ in nothing else.
+    /// Returns all clusters if no name is given. Letter case matters only if two names differ in nothing else.
     public List<ConnectedCluster> named(Optional<String> wanted, Path config) {
         if (wanted.isEmpty()) {
             return connectedClusters;

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// Adds up the time in which this process could not run, from two signs. A tick that comes late shows that the whole
+/// Adds up the time in which this process could not run, from two signals. A tick that comes late shows that the whole
 /// process stood still, as under a CPU quota, on a throttled virtual machine or while swapping. Under a high load
 /// average a sleeping thread still wakes in time, and only the kernel's count of the waits shows the shortage.
 ///

@@ -1,4 +1,5 @@
-/// Builds the ports from the configuration: etcd, hosts, the clock and DNS. Secrets are redacted here.
+/// Builds the ports from the configuration: etcd, hosts, snapshots, paging, the clock and DNS. Secrets are redacted
+/// here.
 @NullMarked
 package dev.quorate.deploy.wiring;
 

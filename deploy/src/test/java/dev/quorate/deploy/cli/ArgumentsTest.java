@@ -30,7 +30,7 @@ final class ArgumentsTest {
     private final Clock clock = new SystemClock();
 
     private Command parse(String line) {
-        return Arguments.parse(line.split(" ", -1)).command(clock, streams);
+        return CommandList.parse(clock, streams, line.split(" ", -1));
     }
 
     private String run(int exit, String line) {
@@ -70,7 +70,7 @@ final class ArgumentsTest {
                             .results()
                             .map(found -> found.group())
                             .toArray(String[]::new);
-                    assertThat(Arguments.parse(words).command(clock, streams)).isNotNull();
+                    assertThat(CommandList.parse(clock, streams, words)).isNotNull();
                 }));
     }
 
@@ -114,7 +114,8 @@ final class ArgumentsTest {
 
     @Test
     void runs_are_filtered_by_time_cluster_and_number() {
-        assertThat(((RecordListCommand) parse("record list")).filter()).isEqualTo(RunList.Filter.ALL);
+        assertThat(((RecordListCommand) parse("record list")).filter())
+                .isEqualTo(new RunList.Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE));
         assertThat(((RecordListCommand) parse("record list --since 2026-12-01 --cluster eu --limit 2")).filter())
                 .isEqualTo(new RunList.Filter(Instant.parse("2026-12-01T00:00:00Z"), Optional.of("eu"), 2));
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An incident in `quorate record`: listed, shown, exported with its plans, and verified.
 final class IncidentExportTest {
+    private static final RunList.Filter ALL = new RunList.Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE);
     private static final Instant BEGAN = RecordedRun.ASKED.minusSeconds(600);
     private static final IncidentId ID = new IncidentId("incident-20261122-020142-4c1d9e07");
     private static final String EVIL = "<script>alert(1)</script> `[x](http://e)";
@@ -95,8 +96,8 @@ final class IncidentExportTest {
     void an_incident_is_found_and_listed_apart_from_the_runs() {
         assertThat(List.of("4C1D", "4c1d9e07", ID.value()))
                 .allMatch(word -> RunSelector.in(journal, word).equals(new RunSelector.OneIncident(ID)));
-        assertThat(RunList.of(journal, RunList.Filter.ALL).json()).hasSize(1);
-        assertThat(new IncidentList(journal.incidents(), RunList.Filter.ALL).lines())
+        assertThat(RunList.of(journal, ALL).json()).hasSize(1);
+        assertThat(new IncidentList(journal.incidents(), ALL).lines())
                 .last()
                 .asString()
                 .containsSubsequence(

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RecordTest {
+    private static final RunList.Filter ALL = new RunList.Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE);
+
     @TempDir
     Path temporary;
 
@@ -104,9 +106,8 @@ final class RecordTest {
     void the_list_shows_the_newest_run_first() {
         RecordedRun.writeTo(journal);
         waiting();
-        assertThat(String.join("\n", RunList.of(journal, RunList.Filter.ALL).lines()))
-                .isEqualTo(Golden.LIST);
-        assertThat(RunList.of(journal, RunList.Filter.ALL).json().getFirst().toString())
+        assertThat(String.join("\n", RunList.of(journal, ALL).lines())).isEqualTo(Golden.LIST);
+        assertThat(RunList.of(journal, ALL).json().getFirst().toString())
                 .startsWith(
                         "{\"at\":\"2026-11-24T02:11:42.120Z\",\"kind\":\"run\",\"room\":\"console:ops\",\"thread\":\"t2\"")
                 .contains("\"state\":\"waiting\"", "\"person\":\"alice\"", "\"cluster\":\"prod-eu\"");
@@ -137,17 +138,13 @@ final class RecordTest {
         RecordedRun.writeTo(journal);
         waiting();
         spoil(RecordedRun.RUN);
-        assertThat(RunList.of(journal, RunList.Filter.ALL).lines())
+        assertThat(RunList.of(journal, ALL).lines())
                 .hasSize(3)
                 .anySatisfy(line -> assertThat(line).contains("20261124-021142-0000aaaa  prod-eu  waiting"))
                 .last()
                 .asString()
                 .contains(RecordedRun.RUN + "           unreadable", "event 14 of run " + RecordedRun.RUN);
-        assertThat(RunList.of(journal, RunList.Filter.ALL)
-                        .json()
-                        .getLast()
-                        .get("state")
-                        .asText())
+        assertThat(RunList.of(journal, ALL).json().getLast().get("state").asText())
                 .isEqualTo("unreadable");
     }
 
@@ -174,7 +171,7 @@ final class RecordTest {
 
     @Test
     void an_empty_record_says_so() {
-        assertThat(RunList.of(journal, RunList.Filter.ALL).lines()).containsExactly("no runs on record yet");
+        assertThat(RunList.of(journal, ALL).lines()).containsExactly("no runs on record yet");
     }
 
     @Test

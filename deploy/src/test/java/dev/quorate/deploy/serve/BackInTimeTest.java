@@ -73,12 +73,17 @@ final class BackInTimeTest {
     }
 
     private void start(Configuration read, Reloads process) throws CannotListen {
-        start(read, OpenStore.alone((Store.Sqlite) read.store()), process);
+        start(read, ServeParts.openSqlite(read), process);
     }
 
     private void start(Configuration read, OpenStore open, Reloads process) throws CannotListen {
-        var bot = Bot.wired(
-                read, open, _ -> new Access.Ports(cluster, cluster, List.of()), new SystemClock(), new Web(), process);
+        var bot = new Bot(
+                read,
+                open,
+                _ -> new Access.Ports(cluster, cluster, List.of()),
+                new SystemClock(),
+                ServeParts.web(),
+                process);
         running = Optional.of(bot);
         bot.start(() -> {});
     }
@@ -247,7 +252,7 @@ final class BackInTimeTest {
             var read = ConfigurationFile.read(config());
             String plan;
             try (var election = new LeaderElection((Store.Postgresql) read.store(), new SystemClock())) {
-                start(read, election.await().open(), reloads);
+                start(read, election.await(() -> {}).open(), reloads);
                 plan = approvedByBob();
                 assertThat(quorate("record", "backup", backup).text()).contains("up to 2:");
                 bobDenies(plan);
@@ -268,7 +273,7 @@ final class BackInTimeTest {
 
             assertThat(quorate("record", "restore", backup).exit()).isZero();
             try (var election = new LeaderElection((Store.Postgresql) read.store(), new SystemClock())) {
-                start(read, election.await().open(), new Reloads(new SystemClock()));
+                start(read, election.await(() -> {}).open(), new Reloads(new SystemClock()));
                 carolCannotStart(plan, RunState.VOID);
                 assertThat(run().last()).contains("older copy");
                 try (var record = OpenStore.forReading(read.store())) {

@@ -10,8 +10,6 @@ import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.deploy.config.Store;
-import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.etcd.EventLoops;
@@ -43,9 +41,9 @@ final class BotTest {
 
     private Bot start() throws CannotListen {
         var configuration = ConfigurationFile.read(folder.file());
-        var bot = Bot.wired(
+        var bot = ServeParts.bot(
                 configuration,
-                OpenStore.alone((Store.Sqlite) configuration.store()),
+                ServeParts.openSqlite(configuration),
                 new Wiring(
                         temporary,
                         new SystemClock(),

@@ -12,8 +12,6 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
-import dev.quorate.deploy.config.Store;
-import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemClock;
 import java.nio.file.Files;
@@ -35,9 +33,9 @@ final class FirstLookTest {
         var configuration = ConfigurationFile.read(own.file());
         var clock = new SystemClock();
         var etcd = new SimulatedCluster(new ClusterName("lab"), 1, clock);
-        var store = OpenStore.alone((Store.Sqlite) configuration.store());
-        var bot =
-                Bot.wired(configuration, store, _ -> new Access.Ports(etcd, new BreakingHosts(etcd), List.of()), clock);
+        var store = ServeParts.openSqlite(configuration);
+        var bot = ServeParts.bot(
+                configuration, store, _ -> new Access.Ports(etcd, new BreakingHosts(etcd), List.of()), clock);
         bot.start(() -> {});
         assertThat(Files.exists(folder.resolve("chat.sock"))).isTrue();
         assertThat(bot.stop(Await.DEADLINE)).isTrue();

@@ -41,7 +41,7 @@ final class LeadershipLoopTest {
                 Access none = _ -> {
                     throw new IllegalStateException("no turn is to begin");
                 };
-                var leadership = new LeadershipLoop(configuration, none, clock, () -> {});
+                var leadership = ServeParts.loop(configuration, none, clock, () -> {});
                 assertThatThrownBy(leadership::begin)
                         .isInstanceOf(CannotStart.class)
                         .hasMessageContaining("run forged has no proposal");
@@ -57,7 +57,7 @@ final class LeadershipLoopTest {
             var configuration = configuration(database);
             try (var other = new LeaderElection((Store.Postgresql) configuration.store(), new SystemClock())) {
                 var clock = new PausingClock();
-                var leadership = new LeadershipLoop(configuration, LeadershipLoopTest::simulated, clock, () -> {
+                var leadership = ServeParts.loop(configuration, LeadershipLoopTest::simulated, clock, () -> {
                     clock.watched = Optional.of(Thread.currentThread());
                     throw new JournalException("the store did not answer in time");
                 });

@@ -66,7 +66,7 @@ final class ServedBot implements AutoCloseable {
             %s\
             """.formatted(store, choices.lease(), choices.rooms(), choices.chats()));
         var configuration = ConfigurationFile.read(folder.file());
-        served = new LeadershipLoop(configuration, access, new SystemClock(), leadership::incrementAndGet);
+        served = ServeParts.loop(configuration, access, new SystemClock(), leadership::incrementAndGet);
         serving = Thread.ofPlatform().name("served bot").start(this::serve);
     }
 

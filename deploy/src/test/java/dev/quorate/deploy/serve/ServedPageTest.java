@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ServedPageTest {
     private final SystemClock clock = new SystemClock();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
-    private final Web web = new Web();
+    private final Web web = ServeParts.web();
     private final List<LeadershipLoop> loops = new ArrayList<>();
 
     @TempDir

@@ -20,6 +20,7 @@ public final class SimulatedBot {
             cluster.wipe(2);
             return new Access.Ports(cluster, cluster, List.of());
         };
-        new LeadershipLoop(ConfigurationFile.read(Path.of(arguments[0])), access, clock, () -> {}).begin();
+        ServeParts.loop(ConfigurationFile.read(Path.of(arguments[0])), access, clock, () -> {})
+                .begin();
     }
 }

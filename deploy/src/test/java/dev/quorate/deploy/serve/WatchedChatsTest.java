@@ -260,7 +260,7 @@ final class WatchedChatsTest {
     }
 
     private final class Serving implements AutoCloseable {
-        private final LeadershipLoop loop = new LeadershipLoop(
+        private final LeadershipLoop loop = ServeParts.loop(
                 ConfigurationFile.read(folder.file()),
                 _ -> new Access.Ports(cluster, cluster, List.of()),
                 clock,

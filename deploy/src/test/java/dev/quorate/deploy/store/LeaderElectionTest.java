@@ -61,7 +61,7 @@ final class LeaderElectionTest {
             assertThat(folder.resolve("bob")).isDirectory();
             ada.giveBack(first);
             assertThat(first.open().mayAct()).isFalse();
-            var second = bob.await();
+            var second = bob.await(() -> {});
             assertThat(second.open().mayAct()).isTrue();
             assertThat(second.journal().lease().epoch())
                     .isGreaterThan(first.journal().lease().epoch());

@@ -21,6 +21,7 @@ import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.SqlJournal;
+import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.AwayChat;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class ReleasedStore {
         var file = Files.write(folder.resolve("quorate.db"), bytes(release, "quorate.db.gz"));
         var key = Files.write(folder.resolve("quorate.db.key"), bytes(release, "signing.txt"));
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        try (var journal = OpenStore.alone(new Store.Sqlite(file)).journal()) {
+        try (var journal = SqliteJournal.open(file)) {
             use.of(journal);
         }
     }

@@ -42,7 +42,7 @@ final class ReleasedStoreTest {
         try (var reading = SqliteJournal.openForReading(file)) {
             isReadBeforeABotOfTodayStarts(reading);
         }
-        try (var journal = OpenStore.alone(new Store.Sqlite(file)).journal()) {
+        try (var journal = SqliteJournal.open(file)) {
             isWholeAndGoesOn(journal);
         }
     }

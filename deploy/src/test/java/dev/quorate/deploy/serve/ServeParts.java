@@ -1,0 +1,31 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemClock;
+import dev.quorate.journal.SqliteJournal;
+
+/// The parts of `quorate serve`, with defaults for what a test does not care about.
+final class ServeParts {
+    private ServeParts() {}
+
+    static Web web() {
+        return new Web("unpackaged", new SystemClock());
+    }
+
+    static OpenStore openSqlite(Configuration configuration) {
+        var store = (Store.Sqlite) configuration.store();
+        return OpenStore.alone(store, SqliteJournal.open(store.file()));
+    }
+
+    static Bot bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
+        return new Bot(configuration, store, access, clock, web(), new Reloads(clock));
+    }
+
+    static LeadershipLoop loop(Configuration configuration, Access access, Clock clock, Runnable ready) {
+        return new LeadershipLoop(configuration, access, clock, web(), new Reloads(clock), ready);
+    }
+}
