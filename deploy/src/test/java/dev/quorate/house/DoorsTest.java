@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 final class DoorsTest {
     /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
     private static final List<String> PACKAGES = List.of(
+            "settings",
             "cluster",
             "database",
             "plan",
@@ -110,6 +111,7 @@ final class DoorsTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "dev.quorate.runbooks..",
+                        CORE + "settings..",
                         CORE + "plan..",
                         CORE + "cluster..",
                         CORE + "finding..",

@@ -2,9 +2,9 @@ package dev.quorate.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.settings.SettingNames;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -88,8 +88,6 @@ record RivalManifests(Report report, Container pod) {
                 .results()
                 .map(found -> found.group(1))
                 .reduce((_, later) -> later)
-                .or(() -> Optional.ofNullable(container
-                        .environment()
-                        .get("ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_'))));
+                .or(() -> Optional.ofNullable(container.environment().get(SettingNames.toVariable(name))));
     }
 }

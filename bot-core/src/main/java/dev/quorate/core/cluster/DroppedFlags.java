@@ -1,28 +1,23 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.RemovedFlags;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /// Flags that a minor version of etcd removed. From that version on, etcd exits if started with one of them, and
-/// ignores their variables (`ETCD_ENABLE_V2`). A trailing `*` matches any suffix.
+/// ignores their variables (`ETCD_ENABLE_V2`). [RemovedFlags] has the names.
 public enum DroppedFlags {
-    SINCE_3_5(3, 5, "debug log-output log-package-levels experimental-backend-bbolt-freelist-type"),
-    SINCE_3_6(
-            3,
-            6,
-            "enable-v2 experimental-enable-v2v3 proxy proxy-dial-timeout proxy-failure-wait proxy-read-timeout"
-                    + " proxy-refresh-interval proxy-write-timeout"),
-    SINCE_3_7(3, 7, "discovery discovery-proxy experimental-*");
+    SINCE_3_5(3, 5),
+    SINCE_3_6(3, 6),
+    SINCE_3_7(3, 7);
 
     private final int major;
     private final int minor;
-    private final String names;
 
-    DroppedFlags(int major, int minor, String names) {
+    DroppedFlags(int major, int minor) {
         this.major = major;
         this.minor = minor;
-        this.names = names;
     }
 
     public static Optional<DroppedFlags> by(int major, int minor) {
@@ -38,15 +33,9 @@ public enum DroppedFlags {
                 .findFirst();
     }
 
-    private List<String> names() {
-        return List.of(names.split(" ", -1));
-    }
-
     /// - `name`: without leading dashes
     public boolean has(String name) {
-        return names().stream()
-                .anyMatch(one ->
-                        one.endsWith("*") ? name.startsWith(one.substring(0, one.length() - 1)) : name.equals(one));
+        return RemovedFlags.isRemovedIn(since(), name);
     }
 
     /// The version that dropped them: `3.6`.
@@ -56,6 +45,8 @@ public enum DroppedFlags {
 
     /// Returns the flags as written on a command line.
     public List<String> flags() {
-        return names().stream().map(name -> "--" + name).toList();
+        return RemovedFlags.listRemovedIn(since()).stream()
+                .map(name -> "--" + name)
+                .toList();
     }
 }

@@ -1,7 +1,8 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.StartArguments;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
 /// - `words`: all that follows the program
 /// - `variables`: those that stand for a flag, by its name; none if a configuration file overrules them
 public record EtcdCommand(String program, List<String> words, NavigableMap<String, String> variables) {
-    private static final String VARIABLE = "ETCD_";
+
     private static final Pattern PROGRAM = Pattern.compile("(?:[\\w./-]*/)?etcd2?");
     private static final Pattern SYNTAX = Pattern.compile("[$`;|&<>\\\\]");
 
@@ -24,9 +25,7 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
 
     /// Empty if a wrapper or the image decides what etcd gets, or a shell that has more to do than to start it.
     public static Optional<EtcdCommand> of(HostView.UnitFacts unit) {
-        var environment = unit.container().map(Container::environment).orElse(unit.environment());
-        var all =
-                StartArguments.expanded(unit.container().map(Container::command).orElse(unit.arguments()), environment);
+        var all = unit.startWords();
         var isShell = unit.container().isEmpty() && unit.shellText().isPresent();
         var own = isShell
                 ? all.stream()
@@ -40,15 +39,12 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
             return Optional.empty();
         }
         var variables = new TreeMap<String, String>();
-        environment.forEach((name, value) -> {
-            if (name.matches(VARIABLE + "[A-Z0-9_]+")
+        unit.startEnvironment().forEach((name, value) -> {
+            if (SettingNames.isVariable(name)
+                    && name.matches("[A-Z]+_[A-Z0-9_]+")
                     && !value.isEmpty()
                     && unit.configFile().isEmpty()) {
-                variables.put(
-                        name.substring(VARIABLE.length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-'),
-                        value);
+                variables.put(SettingNames.toFlag(name), value);
             }
         });
         return Optional.of(new EtcdCommand(own.getFirst(), own.subList(1, own.size()), variables));
@@ -56,11 +52,7 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
 
     /// The names of the flags among these words, without dashes.
     public static List<String> flags(List<String> words) {
-        return words.stream()
-                .filter(word -> word.matches("(?s)--?[a-z][\\w-]*(=.*)?"))
-                .map(word -> word.replaceFirst("^--?", "").split("=", 2)[0])
-                .distinct()
-                .toList();
+        return StartArguments.listFlags(words);
     }
 
     /// The names of the flags that the unit gives to etcd, or to whatever passes them on.
@@ -69,6 +61,6 @@ public record EtcdCommand(String program, List<String> words, NavigableMap<Strin
     }
 
     public static String variable(String flag) {
-        return VARIABLE + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+        return SettingNames.toVariable(flag);
     }
 }

@@ -1,8 +1,11 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.GoIntegers;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingSource;
+import dev.quorate.core.settings.StartArguments;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -261,7 +264,8 @@ public sealed interface HostView {
             String enablement,
             Optional<ConfigFile> configFile,
             List<DropIn> settingsFiles,
-            Optional<Container> container) {
+            Optional<Container> container)
+            implements SettingSource {
         public static final long DEFAULT_QUOTA = 2L << 30;
 
         /// The facts of an etcd that runs on the host itself.
@@ -389,13 +393,32 @@ public sealed interface HostView {
 
         /// Returns a setting as the next start would see it: only from the configuration file if there is one,
         /// otherwise from the command line or the environment.
+        @Override
         public Optional<String> setting(String variable) {
-            var name = variable.substring("ETCD_".length())
-                    .toLowerCase(Locale.ROOT)
-                    .replace('_', '-');
+            var flag = SettingNames.toFlag(variable);
             return configFile.isPresent()
-                    ? Optional.ofNullable(configFile.get().settings().get(name))
-                    : StartArguments.of(this, name, variable);
+                    ? Optional.ofNullable(configFile.get().settings().get(flag))
+                    : StartArguments.ofFlag(startWords(), "--" + flag)
+                            .or(() -> Optional.ofNullable(startEnvironment().get(variable)));
+        }
+
+        @Override
+        public String spellLike(String model, String flag) {
+            if (configFile.isPresent()) {
+                return flag;
+            }
+            return environment.containsKey(SettingNames.toVariable(model))
+                    ? SettingNames.toVariable(flag)
+                    : "--" + flag;
+        }
+
+        /// Returns the variables that a start passes to etcd, which are the container's if there is one.
+        public SortedMap<String, String> startEnvironment() {
+            return container.map(Container::environment).orElse(environment);
+        }
+
+        List<String> startWords() {
+            return StartArguments.expanded(container.map(Container::command).orElse(arguments), startEnvironment());
         }
 
         /// A setting that is a path, as the host sees it.
@@ -418,7 +441,7 @@ public sealed interface HostView {
             var text = setting("ETCD_QUOTA_BACKEND_BYTES")
                     .filter(value -> !value.isEmpty())
                     .orElse("0");
-            return (configFile.isPresent() ? GoInteger.ofYaml(text) : GoInteger.ofFlag(text))
+            return (configFile.isPresent() ? GoIntegers.parseYaml(text) : GoIntegers.parseFlag(text))
                     .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes == 0 ? DEFAULT_QUOTA : bytes);
         }
 

@@ -1,5 +1,8 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingSource;
+import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -54,20 +57,17 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
     }
 
     /// Says what to write for this flag of the unit, as in `replace --log-output with --log-outputs`.
-    public String replacementIn(HostView.UnitFacts unit) {
-        var variable = EtcdCommand.variable(name);
-        UnaryOperator<String> spelling = unit.configFile().isPresent()
-                ? key -> key
-                : unit.environment().containsKey(variable) ? EtcdCommand::variable : "--"::concat;
-        return replacement(spelling, unit.setting(variable).orElse(""));
+    public String replacementIn(SettingSource unit) {
+        return replacement(
+                flag -> unit.spellLike(name, flag),
+                unit.setting(SettingNames.toVariable(name)).orElse(""));
     }
 
     /// A feature gate gets the old flag's `value`. etcd reads only the last list of gates.
     public String replacement(UnaryOperator<String> spelling, String value) {
         return "replace " + spelling.apply(name) + " with "
                 + (isGate
-                        ? successor + "=" + !value.matches("(?i)0|f|false") + " in the one list "
-                                + spelling.apply(GATES)
+                        ? successor + "=" + !SettingValues.isFalse(value) + " in the one list " + spelling.apply(GATES)
                         : spelling.apply(successor));
     }
 }

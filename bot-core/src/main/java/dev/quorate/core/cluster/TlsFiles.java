@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +36,10 @@ public record TlsFiles(HostView.UnitFacts unit) {
 
     /// Returns the file that a flag such as `peer-cert-file` names.
     public Optional<String> named(String flag) {
-        var key = flag.startsWith(PEER)
-                ? "peer-transport-security." + flag.substring(PEER.length())
-                : "client-transport-security." + flag;
+
         return unit.configFile()
-                .map(file -> Optional.ofNullable(file.settings().get(key)))
-                .orElseGet(() -> unit.onHost(EtcdCommand.variable(flag)))
+                .map(file -> Optional.ofNullable(file.settings().get(SettingNames.toConfigKey(flag))))
+                .orElseGet(() -> unit.onHost(SettingNames.toVariable(flag)))
                 .filter(path -> path.startsWith("/"));
     }
 
@@ -86,7 +85,7 @@ public record TlsFiles(HostView.UnitFacts unit) {
         for (var side : List.of("", PEER)) {
             for (var name :
                     List.of("cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file")) {
-                named(side + name).ifPresent(path -> variables.put(EtcdCommand.variable(side + name), path));
+                named(side + name).ifPresent(path -> variables.put(SettingNames.toVariable(side + name), path));
             }
         }
         return variables;

@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import dev.quorate.core.settings.SettingValues;
 import java.util.Collections;
 import java.util.Optional;
 
@@ -49,7 +50,7 @@ public record VersionStep(Version from, Version to, Version oldest) {
                 && line(to).equals("3.4")
                 && to.isAtLeast(3, 4, 32)
                 && unit.setting("ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE")
-                        .filter(value -> !value.matches("(?i)0|f|false"))
+                        .filter(value -> !SettingValues.isFalse(value))
                         .isPresent();
     }
 

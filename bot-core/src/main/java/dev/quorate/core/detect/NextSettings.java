@@ -14,8 +14,11 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,11 +26,6 @@ import java.util.stream.Stream;
 record NextSettings(ExaminedHost host, UnitFacts unit) {
     /// Addresses that every host can listen at, and that the list of its addresses does not have in this form.
     private static final Pattern ALWAYS_THERE = Pattern.compile("0\\.0\\.0\\.0|127\\..*|.*[^\\d.].*");
-
-    /// Go's way to write a time, or a number of hours or revisions.
-    private static final String RETENTION = "\\+?(\\d+|(\\d*\\.?\\d+(ns|us|µs|ms|s|m|h))+)";
-
-    private static final String CIPHERS = "TLS_[A-Z0-9_]+(,TLS_[A-Z0-9_]+)*";
 
     Optional<Lack> lack() {
         return switchedOff()
@@ -102,26 +100,31 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
                         .filter(command.variables()::containsKey)
                         .findFirst())
                 .flatMap(flag -> edit(
-                        EtcdCommand.variable(flag) + " is set both as a variable and as a flag",
+                        SettingNames.toVariable(flag) + " is set both as a variable and as a flag",
                         "take out the one that was added last"));
     }
 
-    /// etcd reads these two only after it has looked at its data, and the trial on the host does not get that far.
+    /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
     private Optional<Lack> readLate() {
-        return malformed("ETCD_AUTO_COMPACTION_RETENTION", RETENTION, "write a number or a time such as 24h")
+        return malformed(
+                        "ETCD_AUTO_COMPACTION_RETENTION",
+                        SettingValues::isRetention,
+                        "write a number or a time such as 24h")
                 .or(() -> malformed(
-                                "ETCD_CIPHER_SUITES", CIPHERS, "write the names that begin with TLS_, without spaces,")
+                                "ETCD_CIPHER_SUITES",
+                                SettingValues::isCipherList,
+                                "write the names that begin with TLS_, without spaces,")
                         .filter(_ -> unit.configFile().isEmpty()
                                 && listenUrls().anyMatch(url -> url.scheme().equals("https"))));
     }
 
-    private Optional<Lack> malformed(String variable, String form, String what) {
+    private Optional<Lack> malformed(String variable, Predicate<String> isValid, String what) {
         return unit.setting(variable)
-                .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !value.matches(form))
+                .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !isValid.test(value))
                 .flatMap(value -> edit("etcd refuses `" + Figures.foreign(value) + "` for " + variable, what));
     }
 
-    /// Names the files of settings, which the trial on the host does not know.
+    /// Names the files of settings, which the preflight check on the host does not know.
     Lack located(Lack found) {
         return found.kind() == Kind.SETTING ? edit(found.why(), "correct that").orElseThrow() : found;
     }

@@ -1,11 +1,10 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.settings.SettingNames;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,18 +30,14 @@ record Settings(SortedMap<String, String> values, List<String> ownNames) {
 
     static Settings of(HostView.UnitFacts unit, HostView.Facts facts, Address host) {
         var values = new TreeMap<String, String>();
-        var environment = unit.container().map(Container::environment).orElse(unit.environment());
+        var environment = unit.startEnvironment();
         var flags = Stream.concat(
                 EtcdCommand.flags(unit).stream().filter(flag -> flag.length() > 1),
-                environment.keySet().stream()
-                        .filter(name -> name.startsWith("ETCD_"))
-                        .map(name -> name.substring("ETCD_".length())
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-')));
+                environment.keySet().stream().filter(SettingNames::isVariable).map(SettingNames::toFlag));
         unit.configFile()
                 .ifPresentOrElse(
                         file -> values.putAll(file.settings()),
-                        () -> flags.forEach(flag -> unit.setting(EtcdCommand.variable(flag))
+                        () -> flags.forEach(flag -> unit.setting(SettingNames.toVariable(flag))
                                 // A switch has no value, so the next word was read.
                                 .ifPresent(value ->
                                         values.put(flag, value.startsWith("--") || value.isEmpty() ? "true" : value))));

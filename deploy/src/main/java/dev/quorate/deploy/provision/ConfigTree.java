@@ -1,7 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.deploy.check.CheckLine;
+import dev.quorate.core.settings.SettingNames;
 import dev.quorate.runbooks.provision.EtcdSection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,77 +15,34 @@ import java.util.stream.Collectors;
 /// `systemd`, the drop-in that `etcd:` compiles to, and the files that the configuration writes.
 record ConfigTree(String label, JsonNode root) {
     /// The keys of the transpiler's section for etcd 3.1, without those of etcd 2 (its `config/types/etcd.go`).
-    private static final Set<String> KEYS = Set.of(
-            "version",
-            "name",
-            "data_dir",
-            "wal_dir",
-            "snapshot_count",
-            "heartbeat_interval",
-            "election_timeout",
-            "listen_peer_urls",
-            "listen_client_urls",
-            "max_snapshots",
-            "max_wals",
-            "cors",
-            "initial_advertise_peer_urls",
-            "initial_cluster",
-            "initial_cluster_state",
-            "initial_cluster_token",
-            "advertise_client_urls",
-            "discovery",
-            "discovery_srv",
-            "discovery_fallback",
-            "discovery_proxy",
-            "strict_reconfig_check",
-            "auto_compaction_retention",
-            "proxy",
-            "proxy_failure_wait",
-            "proxy_refresh_interval",
-            "proxy_dial_timeout",
-            "proxy_write_timeout",
-            "proxy_read_timeout",
-            "ca_file",
-            "cert_file",
-            "key_file",
-            "client_cert_auth",
-            "trusted_ca_file",
-            "auto_tls",
-            "peer_ca_file",
-            "peer_cert_file",
-            "peer_key_file",
-            "peer_client_cert_auth",
-            "peer_trusted_ca_file",
-            "peer_auto_tls",
-            "debug",
-            "log_package_levels",
-            "force_new_cluster",
-            "metrics",
-            "log_output");
+    private static final Set<String> KEYS = Set.of("""
+        version name data_dir wal_dir snapshot_count heartbeat_interval election_timeout listen_peer_urls
+        listen_client_urls max_snapshots max_wals cors initial_advertise_peer_urls initial_cluster
+        initial_cluster_state initial_cluster_token advertise_client_urls discovery discovery_srv discovery_fallback
+        discovery_proxy strict_reconfig_check auto_compaction_retention proxy proxy_failure_wait
+        proxy_refresh_interval proxy_dial_timeout proxy_write_timeout proxy_read_timeout ca_file cert_file key_file
+        client_cert_auth trusted_ca_file auto_tls peer_ca_file peer_cert_file peer_key_file peer_client_cert_auth
+        peer_trusted_ca_file peer_auto_tls debug log_package_levels force_new_cluster metrics log_output
+        """.strip().split("\\s", -1));
 
     Read read() {
         var parts = new LinkedHashMap<String, List<Part>>();
-        var findings = new ArrayList<>(TreeForm.of(root).findings(label, root));
+        var report = new LintReport(label, new ArrayList<>());
+        TreeForm.of(root).check(root, report);
         section().ifPresent(section -> {
-            add(
-                    parts,
-                    EtcdSection.UNIT,
-                    part(
-                            EtcdSection.UNIT,
-                            section.dropIn().name(),
-                            section.dropIn().contents()));
-            findings.addAll(unknownKeys());
+            var dropIn = section.dropIn();
+            add(parts, EtcdSection.UNIT, dropIn.name(), dropIn.contents());
+            checkEtcdKeys(report);
         });
-        cloudConfig().ifPresent(text -> add(parts, "etcd2.service", part("etcd2.service", "20-cloudinit.conf", text)));
+        cloudConfig().ifPresent(text -> add(parts, "etcd2.service", "20-cloudinit.conf", text));
         var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : StoredFile.in(root)) {
             if (file.text().isEmpty() && file.path().contains("etcd")) {
-                findings.add(CheckLine.warn(
-                        label + ": " + file.path() + " is remote or compressed, and was not checked",
-                        "if it has settings, name the file itself too"));
+                report.warn(
+                        file.path() + " is remote or compressed, and was not checked",
+                        "if it has settings, name the file itself too");
             }
-            file.text()
-                    .ifPresent(text -> file.unit().ifPresent(unit -> add(parts, unit, part(unit, file.name(), text))));
+            file.text().ifPresent(text -> file.unit().ifPresent(unit -> add(parts, unit, file.name(), text)));
             file.text()
                     .filter(text -> !text.startsWith("#!") && EnvironmentFile.isOne(text))
                     .ifPresent(text ->
@@ -94,13 +51,13 @@ record ConfigTree(String label, JsonNode root) {
         for (var unit : either(root, "systemd", "coreos").path("units")) {
             var name = unit.path("name").asText();
             if (name.startsWith("etcd")) {
-                parts(unit).forEach(part -> add(parts, name, part));
+                addUnit(parts, name, unit);
             }
         }
         var units = parts.entrySet().stream()
                 .map(entry -> new HostUnit(label + ", " + entry.getKey(), entry.getKey(), entry.getValue()))
                 .toList();
-        return new Read(units, environmentFiles, findings);
+        return new Read(units, environmentFiles, report.lines());
     }
 
     /// The drop-in that coreos-cloudinit makes of `coreos: etcd2:`.
@@ -108,7 +65,7 @@ record ConfigTree(String label, JsonNode root) {
         return Optional.of(root.path("coreos").path("etcd2"))
                 .filter(JsonNode::isObject)
                 .map(section -> section.propertyStream()
-                        .map(key -> "Environment=\"" + Settings.variable(key.getKey()) + "="
+                        .map(key -> "Environment=\"" + SettingNames.toVariable(key.getKey()) + "="
                                 + key.getValue().asText() + "\"")
                         .collect(Collectors.joining("\n", "[Service]\n", "\n")));
     }
@@ -117,59 +74,46 @@ record ConfigTree(String label, JsonNode root) {
         return node.path(node.has(key) ? key : inCloudConfig);
     }
 
-    private static void add(Map<String, List<Part>> parts, String unit, Part part) {
-        parts.computeIfAbsent(unit, _ -> new ArrayList<>()).add(part);
-    }
-
-    private List<Part> parts(JsonNode unit) {
-        var name = unit.path("name").asText();
-        var parts = new ArrayList<Part>();
-        if (!either(unit, "contents", "content").asText("").isEmpty()) {
-            parts.add(part(name, name, either(unit, "contents", "content").asText()));
-        }
-        for (var dropIn : either(unit, "dropins", unit.has("drop_ins") ? "drop_ins" : "drop-ins")) {
-            if (dropIn.has("contents_local")) {
-                continue;
-            }
-            parts.add(part(
-                    name,
-                    dropIn.path("name").asText(),
-                    either(dropIn, "contents", "content").asText()));
-        }
-        return parts;
-    }
-
-    private Part part(String unit, String name, String contents) {
-        return new Part(label + ", " + unit + " " + name, name, Part.Place.ETC, UnitText.read(contents));
-    }
-
     private Optional<EtcdSection> section() {
         var etcd = root.path("etcd");
         if (!etcd.isObject()) {
             return Optional.empty();
         }
         var entries = new ArrayList<EtcdSection.Entry>();
-        etcd.properties().forEach(entry -> {
-            if (!entry.getKey().equals("version")) {
-                entries.add(new EtcdSection.Entry(
-                        entry.getKey(),
-                        entry.getValue().asText(),
-                        entry.getValue().isTextual()));
+        etcd.forEachEntry((key, value) -> {
+            if (!key.equals("version")) {
+                entries.add(new EtcdSection.Entry(key, value.asText(), value.isTextual()));
             }
         });
         return Optional.of(
                 new EtcdSection(Optional.of(etcd.path("version").asText()).filter(text -> !text.isEmpty()), entries));
     }
 
-    private List<CheckLine> unknownKeys() {
-        var findings = new ArrayList<CheckLine>();
-        root.path("etcd").fieldNames().forEachRemaining(key -> {
+    private void add(Map<String, List<Part>> parts, String unit, String name, String contents) {
+        var part = new Part(label + ", " + unit + " " + name, name, Part.Place.ETC, UnitText.read(contents));
+        parts.computeIfAbsent(unit, _ -> new ArrayList<>()).add(part);
+    }
+
+    private void addUnit(Map<String, List<Part>> parts, String name, JsonNode unit) {
+        var contents = either(unit, "contents", "content").asText("");
+        if (!contents.isEmpty()) {
+            add(parts, name, name, contents);
+        }
+        for (var dropIn : either(unit, "dropins", unit.has("drop_ins") ? "drop_ins" : "drop-ins")) {
+            if (!dropIn.has("contents_local")) {
+                var text = either(dropIn, "contents", "content").asText();
+                add(parts, name, dropIn.path("name").asText(), text);
+            }
+        }
+    }
+
+    private void checkEtcdKeys(LintReport report) {
+        root.path("etcd").forEachEntry((key, _) -> {
             if (!KEYS.contains(key)) {
-                findings.add(CheckLine.warn(
-                        label + ": etcd." + key + ": the transpiler knows no such key and leaves it out",
-                        "correct it, or set the variable in a drop-in under systemd.units"));
+                report.warn(
+                        "etcd." + key + ": the transpiler knows no such key and leaves it out",
+                        "correct it, or set the variable in a drop-in under systemd.units");
             }
         });
-        return findings;
     }
 }

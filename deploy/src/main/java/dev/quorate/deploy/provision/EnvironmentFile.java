@@ -1,16 +1,13 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /// A file of variables that a unit names in `EnvironmentFile=`. systemd skips its lines without `=`, such as
 /// `[member]`.
 ///
-/// - `label`: its name in findings
+/// - `label`: its name in the report
 /// - `name`: the file name without its folder
 record EnvironmentFile(String label, String name, String text) {
     private static final Pattern VARIABLE = Pattern.compile("(?m)^[# \\t]*+(?:export )?(?:ETCD_\\w++|DAEMON_ARGS) *+=");
@@ -42,20 +39,17 @@ record EnvironmentFile(String label, String name, String text) {
         return HostUnit.of(label, variables, Words.ofCommand("etcd " + flags).words());
     }
 
-    List<CheckLine> findings() {
+    void checkSyntax(LintReport report) {
         var lines = text.lines().map(String::strip).toList();
-        var findings = new ArrayList<CheckLine>();
         for (var at = 0; at < lines.size(); at++) {
-            var where = label + ":" + (at + 1);
+            var line = report.atLine(at + 1);
             if (lines.get(at).startsWith("export ")) {
-                findings.add(CheckLine.fail(
-                        where + ": systemd ignores a line that begins with `export`", "write NAME=VALUE alone"));
+                line.fail("systemd ignores a line that begins with `export`", "write NAME=VALUE alone");
             } else if (COMMENT_AFTER_VALUE.matcher(lines.get(at)).lookingAt()) {
-                findings.add(CheckLine.warn(
-                        where + ": systemd takes a comment after a value as part of the value",
-                        "move the comment to a line of its own"));
+                line.warn(
+                        "systemd takes a comment after a value as part of the value",
+                        "move the comment to a line of its own");
             }
         }
-        return findings;
     }
 }

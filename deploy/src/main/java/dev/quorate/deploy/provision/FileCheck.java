@@ -1,6 +1,8 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.deploy.check.CheckLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ public record FileCheck(List<LiveCluster> clusters) {
         var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : files) {
             var read = new HostFile(file).read();
-            findings.addAll(read.findings());
+            findings.addAll(read.lines());
             environmentFiles.addAll(read.environmentFiles());
             read.units()
                     .forEach(unit -> dropIns.computeIfAbsent(key(unit), _ -> new ArrayList<>())
@@ -31,15 +33,20 @@ public record FileCheck(List<LiveCluster> clusters) {
         }
         var units = dropIns.values().stream().map(FileCheck::merged).toList();
         for (var unit : units) {
-            findings.addAll(notGiven(unit, environmentFiles));
-            findings.addAll(of(unit.with(environmentFiles.stream()
-                    .filter(file -> isPartOf(file, unit, environmentFiles))
-                    .toList())));
+            var report = new LintReport(unit.label(), findings);
+            for (var path : unit.environmentFiles()) {
+                if (environmentFiles.stream().noneMatch(file -> file.isNamedBy(path))) {
+                    report.warn("its settings in " + path + " were not checked", "name that file too");
+                }
+            }
+            var own = environmentFiles.stream().filter(file -> isPartOf(file, unit, environmentFiles));
+            checkUnit(unit.with(own.toList()), report);
         }
         for (var file : environmentFiles) {
-            findings.addAll(file.findings());
+            var report = new LintReport(file.label(), findings);
+            file.checkSyntax(report);
             if (units.stream().noneMatch(unit -> isPartOf(file, unit, environmentFiles))) {
-                findings.addAll(of(file.alone()));
+                checkUnit(file.alone(), report);
             }
         }
         return findings;
@@ -52,14 +59,6 @@ public record FileCheck(List<LiveCluster> clusters) {
                                 .filter(other -> other.name().equals(file.name()))
                                 .count()
                         == 1;
-    }
-
-    private static List<CheckLine> notGiven(HostUnit unit, List<EnvironmentFile> given) {
-        return unit.environmentFiles().stream()
-                .filter(path -> given.stream().noneMatch(file -> file.isNamedBy(path)))
-                .map(path -> CheckLine.warn(
-                        unit.label() + ": its settings in " + path + " were not checked", "name that file too"))
-                .toList();
     }
 
     /// A unit from a whole configuration is checked alone. Single files are grouped by their folder's unit.
@@ -80,43 +79,54 @@ public record FileCheck(List<LiveCluster> clusters) {
                         units.stream().flatMap(unit -> unit.parts().stream()).toList());
     }
 
-    private List<CheckLine> of(HostUnit unit) {
+    private void checkUnit(HostUnit unit, LintReport report) {
         var computed = Computed.of(unit);
         var settings = Settings.of(computed);
-        var findings = new ArrayList<CheckLine>();
-        findings.addAll(new PlaceFindings(unit).list());
-        unit.read().forEach(part -> findings.addAll(new SyntaxFindings(part).list()));
-        findings.addAll(new CommandFindings(unit, computed, settings).list());
-        findings.addAll(new BootstrapFindings(unit, settings).list());
-        findings.addAll(new FlagFindings(unit, settings).list());
-        findings.addAll(new ValueFindings(unit, settings).list());
-        findings.addAll(new ListenFindings(unit, settings).list());
-        findings.addAll(new UrlFindings(unit, settings).list());
+        var cluster = findCluster(settings);
+        var flagCheck = new FlagFindings(unit, settings, report);
+        checkOverrides(unit, report);
+        unit.read().forEach(part -> SyntaxFindings.checkFile(part.text(), report.withLabel(part.label())));
+        new CommandFindings(unit, computed, settings, report).run();
+        new BootstrapFindings(unit, settings, report).run();
+        flagCheck.run();
+        new ValueFindings(unit, settings, report).run();
+        new ListenFindings(unit, settings, report).run();
         settings.version()
                 .or(() -> computed.container().flatMap(Container::version))
-                .or(() -> cluster(settings).flatMap(LiveCluster::version))
-                .ifPresent(version -> findings.addAll(new VersionFindings(unit, settings, version).list()));
-        if (!clusters.isEmpty()) {
-            findings.addAll(live(unit, settings));
+                .or(() -> cluster.flatMap(LiveCluster::version))
+                .ifPresent(flagCheck::checkRemovedIn);
+        if (cluster.isPresent()) {
+            new LiveFindings(settings, cluster.get(), report).run();
+        } else if (!clusters.isEmpty()) {
+            var names = clusters.stream().map(LiveCluster::name).toList();
+            report.warn(
+                    "names no host of " + String.join(", ", names) + ", so it was not compared",
+                    "add the host to clusters.NAME.hosts in the configuration");
         }
-        return findings;
     }
 
-    private List<CheckLine> live(HostUnit unit, Settings settings) {
-        return cluster(settings)
-                .map(cluster -> new LiveFindings(unit, settings, cluster).list())
-                .orElseGet(() -> List.of(CheckLine.warn(
-                        unit.label() + ": names no host of " + String.join(", ", names()) + ", so it was not compared",
-                        "add the host to clusters.NAME.hosts in the configuration")));
-    }
-
-    private List<String> names() {
-        return clusters.stream().map(LiveCluster::name).toList();
+    /// Finds files of a unit that hide each other (systemd.unit: for equal names, /etc beats /run beats /usr/lib).
+    static void checkOverrides(HostUnit unit, LintReport report) {
+        for (var part : unit.parts()) {
+            var file = report.withLabel(part.label());
+            var other = unit.hiding(part);
+            if (other.isPresent()) {
+                file.fail(
+                        other.get().label() + " has the same name and hides it: systemd reads only that one",
+                        "remove or rename one of them");
+            } else if (part.place() != Part.Place.RUN && Repairs.isOne(part.name())) {
+                file.warn(
+                        "a drop-in of this name in /etc hides the one that a repair writes into /run",
+                        "give it another name, such as 30-join.conf");
+            }
+        }
     }
 
     /// Returns the cluster that has a host named in the files, or the only cluster if there is just one.
-    private Optional<LiveCluster> cluster(Settings settings) {
-        var hosts = LiveFindings.addresses(settings);
+    private Optional<LiveCluster> findCluster(Settings settings) {
+        var urls = new ArrayList<>(settings.listUrls("initial-advertise-peer-urls"));
+        urls.addAll(InitialCluster.of(settings).urls());
+        var hosts = urls.stream().map(Url::address).toList();
         return clusters.stream()
                 .filter(cluster -> clusters.size() == 1 || cluster.knows(hosts))
                 .findFirst();

@@ -1,133 +1,123 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.CheckLine;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.RenamedFlag;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.GoIntegers;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Finds flags that etcd does not know, and values that it refuses at its start.
-record FlagFindings(HostUnit unit, Settings settings) {
-    private static final Map<String, List<String>> CHOICES = Map.of(
-            "auto-compaction-mode", List.of("periodic", "revision"),
-            "log-level", List.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal"),
-            "logger", List.of("zap", "capnslog"),
-            "discovery-fallback", List.of("exit", "proxy"),
-            "proxy", List.of("off", "readonly", "on"));
-    private static final BigInteger LONGEST_ELECTION = BigInteger.valueOf(50_000);
-
-    List<CheckLine> list() {
-        var findings = new ArrayList<CheckLine>();
+/// Finds flags that etcd does not know or has removed, and values that it refuses at its start.
+record FlagFindings(HostUnit unit, Settings settings, LintReport report) {
+    void run() {
         var names = new TreeSet<>(settings.flags().values().keySet());
         if (settings.startsEtcd()) {
-            findings.addAll(arguments());
+            checkArguments();
         }
         for (var variable : settings.variables().keySet()) {
-            var name = variable.substring("ETCD_".length())
-                    .toLowerCase(Locale.ROOT)
-                    .replace('_', '-');
+            var name = SettingNames.toFlag(variable);
             names.add(name);
-            if (FlagKind.of(name).isEmpty() || !variable.equals(Settings.variable(name))) {
-                FlagKind.near(name)
-                        .ifPresent(meant -> findings.add(CheckLine.warn(
-                                unit.label() + ": etcd does not know " + variable + " and starts without it",
-                                "write " + Settings.variable(meant))));
+            if (FlagKind.of(name).isEmpty() || !variable.equals(SettingNames.toVariable(name))) {
+                Spelling.suggestFlag(name)
+                        .ifPresent(meant -> report.warn(
+                                "etcd does not know " + variable + " and starts without it",
+                                "write " + SettingNames.toVariable(meant)));
             }
         }
-        names.stream().filter(settings::isKnown).forEach(name -> value(name).ifPresent(findings::add));
-        timing().ifPresent(findings::add);
-        return findings;
+        names.stream().filter(settings::isKnown).forEach(this::checkValue);
+        checkTiming();
     }
 
-    private List<CheckLine> arguments() {
-        var findings = new ArrayList<CheckLine>();
+    /// Finds settings that other versions understand and this one does not.
+    void checkRemovedIn(Version version) {
+        settings.flags()
+                .values()
+                .forEach((flag, value) -> DroppedFlags.of(flag, version)
+                        .ifPresent(dropped -> report.fail(
+                                "etcd " + dropped.since() + " and newer refuse to start with --" + flag
+                                        + ", which was removed",
+                                RenamedFlag.of(flag)
+                                        .map(renamed -> renamed.replacement("--"::concat, value))
+                                        .orElse("remove it"))));
+        var ignored = VersionEffect.DISCOVERY_IGNORED;
+        if (settings.variables().containsKey("ETCD_DISCOVERY") && ignored.in(version)) {
+            report.fail("etcd " + version + " " + ignored.effect() + " (" + ignored.source() + ")", ignored.remedy());
+        }
+    }
+
+    private void checkArguments() {
         var flags = settings.flags();
         flags.values().keySet().stream()
                 .filter(flag -> flag.matches("[\\w.-]+") && FlagKind.of(flag).isEmpty())
-                .forEach(flag -> findings.add(unknown(flag)));
-        flags.withoutValue()
-                .forEach(flag -> findings.add(CheckLine.fail(
-                        unit.label() + ": --" + flag + " has no value, so etcd exits or takes the next flag for it",
-                        "write --" + flag + "=VALUE, or remove it")));
-        flags.strays()
-                .forEach((flag, word) -> findings.add(
-                        FlagKind.of(flag).equals(Optional.of(FlagKind.SWITCH))
-                                ? CheckLine.fail(
-                                        unit.label() + ": etcd refuses to start with `--" + flag + " " + word + "`",
-                                        "write --" + flag + "=" + word)
-                                : CheckLine.fail(
-                                        unit.label() + ": a word after --" + flag
-                                                + " belongs to no flag, so etcd exits",
-                                        "write its value without spaces, and begin each flag with --")));
-        return findings;
+                .forEach(this::reportUnknownFlag);
+        for (var flag : flags.withoutValue()) {
+            report.fail(
+                    "--" + flag + " has no value, so etcd exits or takes the next flag for it",
+                    "write --" + flag + "=VALUE, or remove it");
+        }
+        flags.strays().forEach((flag, word) -> {
+            if (FlagKind.of(flag).equals(Optional.of(FlagKind.SWITCH))) {
+                report.fail("etcd refuses to start with `--" + flag + " " + word + "`", "write --" + flag + "=" + word);
+            } else {
+                report.fail(
+                        "a word after --" + flag + " belongs to no flag, so etcd exits",
+                        "write its value without spaces, and begin each flag with --");
+            }
+        });
     }
 
-    /// A newer etcd may know more flags, so only a slip is certain.
-    private CheckLine unknown(String flag) {
-        return FlagKind.near(flag)
-                .map(meant -> CheckLine.fail(
-                        unit.label() + ": etcd does not know --" + flag + " and refuses to start", "write --" + meant))
-                .orElseGet(() -> CheckLine.warn(
-                        unit.label() + ": --" + flag
-                                + " is no flag of etcd 3.6 or older, and an unknown flag stops etcd",
-                        "look for it in `etcd --help`"));
+    /// A newer etcd may know more flags, so only a typo is certain to fail.
+    private void reportUnknownFlag(String flag) {
+        var meant = Spelling.suggestFlag(flag);
+        if (meant.isPresent()) {
+            report.fail("etcd does not know --" + flag + " and refuses to start", "write --" + meant.get());
+        } else {
+            report.warn(
+                    "--" + flag + " is no flag of etcd 3.6 or older, and an unknown flag stops etcd",
+                    "look for it in `etcd --help`");
+        }
     }
 
-    private Optional<CheckLine> value(String name) {
+    private void checkValue(String name) {
         var value = settings.value(name).orElse("");
-        var kind = FlagKind.of(name).orElse(FlagKind.TEXT);
-        if (ValueFindings.hasQuotes(value)) {
-            return Optional.empty();
+        var correction = SettingValues.findCorrection(name, value);
+        if (correction.isEmpty() || ValueFindings.hasQuotes(value)) {
+            return;
         }
-        if (!kind.accepts(value)) {
-            return refused(name, value, kind.wanted());
+        if (name.equals("log-level")
+                && SettingValues.findCorrection(name, value.toLowerCase(Locale.ROOT))
+                        .isEmpty()) {
+            report.warn("etcd 3.4 refuses to start with the log level `" + value + "`", "write it in lowercase");
+        } else {
+            report.fail(
+                    "etcd refuses to start with `" + value + "` for " + settings.written(name),
+                    "write " + correction.get());
         }
-        if (name.equals("auto-compaction-retention")
-                && !value.matches("\\+?\\d{1,18}")
-                && !FlagKind.DURATION.accepts(value)) {
-            return refused(name, value, "a number, or a time in h, m or s, such as 24h");
-        }
-        var choices = CHOICES.getOrDefault(name, List.of(value));
-        if (name.equals("log-level") && !choices.contains(value) && choices.contains(value.toLowerCase(Locale.ROOT))) {
-            return Optional.of(CheckLine.warn(
-                    unit.label() + ": etcd 3.4 refuses to start with the log level `" + value + "`",
-                    "write it in lowercase"));
-        }
-        return choices.contains(value)
-                ? Optional.empty()
-                : refused(name, value, "one of " + String.join(", ", choices));
     }
 
-    private Optional<CheckLine> refused(String name, String value, String wanted) {
-        return Optional.of(CheckLine.fail(
-                unit.label() + ": etcd refuses to start with `" + value + "` for " + settings.written(name),
-                "write " + wanted));
-    }
-
-    private Optional<CheckLine> timing() {
-        var heartbeat = milliseconds("heartbeat-interval", "100");
-        var election = milliseconds("election-timeout", "1000");
-        if (heartbeat.isEmpty() || election.isEmpty()) {
-            return Optional.empty();
+    private void checkTiming() {
+        var heartbeat = readMillis("heartbeat-interval", "100");
+        var election = readMillis("election-timeout", "1000");
+        if (heartbeat.isPresent()
+                && election.isPresent()
+                && !SettingValues.isValidTiming(heartbeat.get(), election.get())) {
+            report.failIfCertain(
+                    unit.complete() || (settings.has("heartbeat-interval") && settings.has("election-timeout")),
+                    "etcd refuses to start with a heartbeat of " + heartbeat.get() + " ms and an election timeout of "
+                            + election.get() + " ms",
+                    "set election-timeout to ten times heartbeat-interval, and to 50000 at most");
         }
-        var fits = heartbeat.get().signum() > 0
-                && heartbeat.get().multiply(BigInteger.valueOf(5)).compareTo(election.get()) <= 0
-                && election.get().compareTo(LONGEST_ELECTION) <= 0;
-        return fits
-                ? Optional.empty()
-                : Optional.of(unit.certainly(
-                        settings.has("heartbeat-interval") && settings.has("election-timeout"),
-                        unit.label() + ": etcd refuses to start with a heartbeat of " + heartbeat.get()
-                                + " ms and an election timeout of " + election.get() + " ms",
-                        "set election-timeout to ten times heartbeat-interval, and to 50000 at most"));
     }
 
-    private Optional<BigInteger> milliseconds(String name, String standard) {
-        return Optional.of(settings.value(name).orElse(standard))
+    private Optional<BigInteger> readMillis(String name, String byDefault) {
+        return Optional.of(settings.value(name).orElse(byDefault))
                 .filter(FlagKind.COUNT::accepts)
-                .flatMap(FlagKind::number);
+                .flatMap(GoIntegers::parseLiteral);
     }
 }

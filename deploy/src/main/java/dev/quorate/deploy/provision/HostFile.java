@@ -118,7 +118,7 @@ record HostFile(Path path) {
                         ? CheckLine.warn(
                                 path + ": " + kind + ", and no unit of etcd in it", "name the file that sets up etcd")
                         : CheckLine.ok(path + ": " + kind + " with " + String.join(", ", units)));
-        findings.addAll(read.findings());
+        findings.addAll(read.lines());
         return new Read(read.units(), read.environmentFiles(), findings);
     }
 

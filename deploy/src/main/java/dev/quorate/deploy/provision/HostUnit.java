@@ -1,6 +1,5 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +9,7 @@ import java.util.Optional;
 
 /// A unit as the given files describe it: its own file if given, then its drop-ins by file name.
 ///
-/// - `label`: its name in findings about the whole unit
+/// - `label`: its name in the report about the whole unit
 /// - `variables`: variables from outside its parts, which override their `Environment=`
 /// - `command`: the command, if something other than `ExecStart=` starts etcd
 /// - `complete`: no other file adds settings, so what is not set has etcd's default
@@ -76,14 +75,6 @@ record HostUnit(
                                                 .anyMatch(part -> !part.text()
                                                         .all("ExecStart")
                                                         .isEmpty()))));
-    }
-
-    /// A fault that depends on a default fails, unless a file that was not given may set that value. `set`: it depends
-    /// on no default.
-    CheckLine certainly(boolean set, String what, String instead) {
-        return set || complete
-                ? CheckLine.fail(what, instead)
-                : CheckLine.warn(what + ", unless another file sets the rest", instead);
     }
 
     boolean isWhole() {

@@ -1,56 +1,62 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.CheckLine;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds addresses that etcd cannot listen on, and ports that it advertises without listening there.
-record ListenFindings(HostUnit unit, Settings settings) {
+/// Finds URLs that etcd refuses or cannot listen on, and those that it advertises without listening there.
+record ListenFindings(HostUnit unit, Settings settings, LintReport report) {
     private static final String PEERS = "listen-peer-urls";
     private static final String CLIENTS = "listen-client-urls";
     private static final String METRICS = "listen-metrics-urls";
+    private static final String TO_PEERS = "initial-advertise-peer-urls";
+    private static final String TO_CLIENTS = "advertise-client-urls";
 
-    List<CheckLine> list() {
-        return Stream.of(
-                        named(),
-                        shared(PEERS, CLIENTS),
-                        shared(METRICS, PEERS),
-                        shared(METRICS, CLIENTS),
-                        unadvertised(),
-                        unheard("initial-advertise-peer-urls", PEERS, CLIENTS),
-                        unheard("advertise-client-urls", CLIENTS, PEERS))
-                .flatMap(findings -> findings)
-                .toList();
+    void run() {
+        // etcd 2 and 3.0 took names.
+        if (!unit.name().startsWith("etcd2") && !settings.isOlderThan(3, 2)) {
+            List.of(PEERS, CLIENTS, METRICS).forEach(this::checkHostNames);
+        }
+        checkSharedPort(PEERS, CLIENTS);
+        checkSharedPort(METRICS, PEERS);
+        checkSharedPort(METRICS, CLIENTS);
+        checkClientsAdvertised();
+        checkAdvertisedPort(TO_PEERS, PEERS, CLIENTS);
+        checkAdvertisedPort(TO_CLIENTS, CLIENTS, PEERS);
+        if (settings.value("initial-cluster").orElse("").contains(", ")) {
+            report.fail(
+                    "a space after a comma in " + settings.written("initial-cluster")
+                            + " becomes part of the next name, and that member stops with `couldn't find local name`",
+                    "write the list without spaces");
+        }
+        List.of(PEERS, CLIENTS, TO_PEERS, TO_CLIENTS, "initial-cluster").forEach(this::checkTrailingSlashes);
+        checkLoopbackOnly(CLIENTS, TO_CLIENTS);
+        checkLoopbackOnly(PEERS, TO_PEERS);
     }
 
-    /// etcd 2 and 3.0 took names.
-    private Stream<CheckLine> named() {
-        var old = unit.name().startsWith("etcd2")
-                || settings.version()
-                        .filter(version -> !version.isAtLeast(3, 2, 0))
-                        .isPresent();
-        return Stream.of(PEERS, CLIENTS, METRICS)
-                .filter(_ -> !old)
-                .flatMap(setting -> urls(setting)
-                        .filter(url -> !url.host().matches("localhost|[0-9.]+|.*:.*"))
-                        .map(url -> CheckLine.fail(
-                                unit.label() + ": etcd stops at " + url + " in " + settings.written(setting)
-                                        + " with `expected IP in URL for binding`",
-                                "write the host's IP address; a name may stand only in what it advertises")));
+    private void checkHostNames(String setting) {
+        for (var url : settings.listUrls(setting)) {
+            if (!url.host().equals("localhost") && !url.address().isNumeric()) {
+                report.fail(
+                        "etcd stops at " + url + " in " + settings.written(setting)
+                                + " with `expected IP in URL for binding`",
+                        "write the host's IP address; a name may stand only in what it advertises");
+            }
+        }
     }
 
-    private Stream<CheckLine> shared(String one, String other) {
-        return urls(one)
-                .filter(url -> urls(other).anyMatch(second -> overlap(url, second)))
-                .limit(1)
-                .map(url -> CheckLine.fail(
-                        unit.label() + ": " + settings.written(one) + " and " + settings.written(other)
-                                + " both have the port " + url.port() + ", so etcd stops with `address already in use`",
+    private void checkSharedPort(String one, String other) {
+        var others = settings.listUrls(other);
+        findUrl(one, url -> others.stream().anyMatch(second -> useSameSocket(url, second)))
+                .ifPresent(url -> report.fail(
+                        settings.written(one) + " and " + settings.written(other) + " both have the port " + url.port()
+                                + ", so etcd stops with `address already in use`",
                         "give each its own; the usual ones are 2379 for clients, 2380 for peers and 2381 for metrics"));
     }
 
-    private static boolean overlap(Url one, Url other) {
+    private static boolean useSameSocket(Url one, Url other) {
         var hosts = Stream.of(one, other)
                 .map(url -> url.host().replace("localhost", "127.0.0.1"))
                 .distinct()
@@ -58,41 +64,67 @@ record ListenFindings(HostUnit unit, Settings settings) {
         return one.port() == other.port() && (hosts.size() == 1 || hosts.contains("0.0.0.0") || hosts.contains("::"));
     }
 
-    private Stream<CheckLine> unadvertised() {
-        return settings.has(CLIENTS)
-                        && !settings.has("advertise-client-urls")
-                        && !settings.has("config-file")
-                        && settings.value("proxy").orElse("off").equals("off")
-                ? Stream.of(unit.certainly(
-                        false,
-                        unit.label() + ": etcd refuses to start with " + settings.written(CLIENTS)
-                                + " and without advertise-client-urls",
-                        "set advertise-client-urls to the URL at which clients reach this host"))
-                : Stream.empty();
+    private void checkClientsAdvertised() {
+        var isProxy = !settings.value("proxy").orElse("off").equals("off");
+        if (settings.has(CLIENTS) && !settings.has(TO_CLIENTS) && !settings.has("config-file") && !isProxy) {
+            report.failIfCertain(
+                    unit.complete(),
+                    "etcd refuses to start with " + settings.written(CLIENTS) + " and without advertise-client-urls",
+                    "set advertise-client-urls to the URL at which clients reach this host");
+        }
     }
 
     /// Another port may be forwarded, but not the one that etcd itself uses for the other purpose.
-    private Stream<CheckLine> unheard(String advertise, String listen, String other) {
-        if (!settings.isKnown(listen) || urls(listen).findAny().isEmpty()) {
-            return Stream.empty();
+    private void checkAdvertisedPort(String advertise, String listen, String other) {
+        var listening = settings.listUrls(listen);
+        var unheard = findUrl(advertise, url -> !hasPort(listen, url.port()));
+        if (!settings.isKnown(listen) || listening.isEmpty() || unheard.isEmpty()) {
+            return;
         }
-        return urls(advertise)
-                .filter(url -> urls(listen).noneMatch(heard -> heard.port() == url.port()))
-                .limit(1)
-                .map(url -> {
-                    var what = unit.label() + ": " + settings.written(advertise) + " has the port " + url.port()
-                            + ", but " + settings.written(listen) + " has "
-                            + urls(listen).toList().getFirst().port();
-                    return urls(other).anyMatch(heard -> heard.port() == url.port())
-                            ? CheckLine.fail(
-                                    what + "; " + url.port() + " is the port for "
-                                            + (other.equals(PEERS) ? "peers" : "clients"),
-                                    "advertise the port on which it listens")
-                            : CheckLine.warn(what, "write the same port in both, unless it is forwarded");
-                });
+        var port = unheard.get().port();
+        var what = settings.written(advertise) + " has the port " + port + ", but " + settings.written(listen) + " has "
+                + listening.getFirst().port();
+        if (hasPort(other, port)) {
+            report.fail(
+                    what + "; " + port + " is the port for " + (other.equals(PEERS) ? "peers" : "clients"),
+                    "advertise the port on which it listens");
+        } else {
+            report.warn(what, "write the same port in both, unless it is forwarded");
+        }
     }
 
-    private Stream<Url> urls(String setting) {
-        return settings.items(setting).stream().flatMap(item -> Url.parse(item).stream());
+    private void checkTrailingSlashes(String setting) {
+        for (var item : settings.items(setting)) {
+            if (item.endsWith("/")) {
+                report.fail(
+                        "etcd stops at `" + item + "` in " + settings.written(setting)
+                                + " with `URL must not contain a path`",
+                        "remove the slash at its end");
+            }
+        }
+    }
+
+    private void checkLoopbackOnly(String listen, String advertise) {
+        var listening = settings.listUrls(listen);
+        if (settings.isKnown(listen)
+                && !listening.isEmpty()
+                && listening.stream().allMatch(ListenFindings::isLoopback)) {
+            findUrl(advertise, url -> !isLoopback(url))
+                    .ifPresent(url -> report.fail(
+                            "it advertises " + url + " and listens on localhost only, so nobody reaches it",
+                            "add this host's IP address to " + settings.written(listen)));
+        }
+    }
+
+    private boolean hasPort(String setting, int port) {
+        return findUrl(setting, url -> url.port() == port).isPresent();
+    }
+
+    private Optional<Url> findUrl(String setting, Predicate<Url> wanted) {
+        return settings.listUrls(setting).stream().filter(wanted).findFirst();
+    }
+
+    private static boolean isLoopback(Url url) {
+        return url.host().matches("localhost|127\\.[0-9.]+|::1");
     }
 }

@@ -3,16 +3,13 @@ package dev.quorate.deploy.provision;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Inventory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/// A configured cluster and its health according to a look at its endpoints.
+/// A configured cluster and the health that its endpoints report.
 public record LiveCluster(Inventory inventory, ClusterHealth health) {
     String name() {
         return inventory.name().value();
@@ -33,11 +30,5 @@ public record LiveCluster(Inventory inventory, ClusterHealth health) {
 
     private List<Member> members() {
         return health instanceof ClusterHealth.Clear clear ? clear.members() : List.of();
-    }
-
-    static Set<Url> peerUrls(ClusterHealth.Clear health) {
-        return health.members().stream()
-                .flatMap(member -> member.peerUrls().stream())
-                .collect(Collectors.toSet());
     }
 }

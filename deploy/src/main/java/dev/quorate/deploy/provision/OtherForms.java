@@ -2,6 +2,7 @@ package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.settings.StartArguments;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
 import java.util.ArrayList;
@@ -29,8 +30,10 @@ record OtherForms(String label) {
         if (!OwnConfiguration.isOne(root)) {
             return Optional.empty();
         }
-        var own = new OwnConfiguration(label, root);
-        return Optional.of(read("etcd's own configuration file", Map.of(), own.command(), own.findings()));
+        var report = new LintReport(label, new ArrayList<>());
+        report.ok("etcd's own configuration file");
+        var command = new OwnConfiguration(root, report).command();
+        return Optional.of(new Read(List.of(HostUnit.of(label, Map.of(), command)), report.lines()));
     }
 
     /// Reads it as the `podman run` that would do the same.
@@ -53,7 +56,7 @@ record OtherForms(String label) {
         Stream.of("command", "args")
                 .flatMap(key -> container.path(key).valueStream())
                 .forEach(word -> command.add(word.asText().replaceAll("\\$\\((\\w+)\\)", "\\${$1}")));
-        return read("static pod", Map.of(), command, List.of());
+        return read("static pod", Map.of(), command);
     }
 
     /// Takes the variables that it exports, and the last command that starts etcd or a container.
@@ -72,10 +75,10 @@ record OtherForms(String label) {
                         .dropWhile(word -> word.matches("exec|\\w+=.*"))
                         .toList())
                 .filter(words -> !words.isEmpty()
-                        && (words.getFirst().matches("(.*/)?etcd2?")
+                        && (StartArguments.isEtcd(words.getFirst())
                                 || ContainerRun.of(words).isPresent()))
                 .findFirst()
-                .map(command -> read("script", variables, command, List.of()));
+                .map(command -> read("script", variables, command));
     }
 
     /// Reads it as the service that podman generates.
@@ -111,10 +114,7 @@ record OtherForms(String label) {
                 List.of(new HostUnit(label, label, List.of(part))), List.of(CheckLine.ok(label + ": podman quadlet")));
     }
 
-    private Read read(String kind, Map<String, String> variables, List<String> command, List<CheckLine> findings) {
-        return new Read(
-                List.of(HostUnit.of(label, variables, command)),
-                Stream.concat(Stream.of(CheckLine.ok(label + ": " + kind)), findings.stream())
-                        .toList());
+    private Read read(String kind, Map<String, String> variables, List<String> command) {
+        return new Read(List.of(HostUnit.of(label, variables, command)), List.of(CheckLine.ok(label + ": " + kind)));
     }
 }

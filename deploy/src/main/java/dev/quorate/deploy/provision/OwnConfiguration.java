@@ -1,12 +1,11 @@
 package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.deploy.check.CheckLine;
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.RemovedFlags;
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -16,20 +15,17 @@ final class OwnConfiguration {
     private static final List<String> TELLING =
             List.of("data-dir", "listen-client-urls", "listen-peer-urls", "initial-cluster");
     private static final List<String> LISTS = List.of("log-outputs", "cipher-suites");
-    private static final String OF_TLS =
-            "(peer-)?((client-)?(cert|key)-file|client-cert-auth|trusted-ca-file|auto-tls)";
 
-    private final String label;
+    private final LintReport report;
     private final List<String> command = new ArrayList<>(List.of("etcd"));
-    private final List<CheckLine> findings = new ArrayList<>();
 
-    OwnConfiguration(String label, JsonNode root) {
-        this.label = label;
+    OwnConfiguration(JsonNode root, LintReport report) {
+        this.report = report;
         root.forEachEntry(this::top);
         if (has("listen-client-urls") && !has("advertise-client-urls")) {
-            findings.add(CheckLine.warn(
-                    label + ": without advertise-client-urls, etcd sends clients to http://localhost:2379",
-                    "set it to the URL at which clients reach this host"));
+            report.warn(
+                    "without advertise-client-urls, etcd sends clients to http://localhost:2379",
+                    "set it to the URL at which clients reach this host");
             command.add("--advertise-client-urls=${default}");
         }
     }
@@ -42,10 +38,6 @@ final class OwnConfiguration {
         return command;
     }
 
-    List<CheckLine> findings() {
-        return findings;
-    }
-
     private boolean has(String flag) {
         return command.stream().anyMatch(word -> word.startsWith("--" + flag + "="));
     }
@@ -53,14 +45,14 @@ final class OwnConfiguration {
     private void top(String written, JsonNode value) {
         var key = usual(written);
         if (!written.equalsIgnoreCase(key)) {
-            findings.add(CheckLine.fail(label + ": etcd ignores the key " + written, "write " + key));
+            report.fail("etcd ignores the key " + written, "write " + key);
         } else if (key.matches("(client|peer)-transport-security")) {
             value.forEachEntry((inner, setting) -> setting(key.startsWith("peer") ? "peer-" : "", inner, setting));
-        } else if (key.matches(OF_TLS)) {
-            findings.add(CheckLine.warn(
-                    label + ": etcd ignores " + key + " at the top of the file",
+        } else if (SettingNames.isInTlsBlock(key)) {
+            report.warn(
+                    "etcd ignores " + key + " at the top of the file",
                     "write " + key.replaceFirst("^peer-", "") + " under "
-                            + (key.startsWith("peer-") ? "peer" : "client") + "-transport-security"));
+                            + (key.startsWith("peer-") ? "peer" : "client") + "-transport-security");
         } else {
             setting("", key, value);
         }
@@ -70,23 +62,20 @@ final class OwnConfiguration {
     private void setting(String prefix, String key, JsonNode value) {
         var kind = FlagKind.of(prefix + key);
         if (kind.isEmpty()) {
-            FlagKind.near(key)
-                    .ifPresent(meant -> findings.add(CheckLine.warn(
-                            label + ": etcd does not know the key " + key + " and starts without it",
-                            "write " + meant)));
+            Spelling.suggestFlag(key)
+                    .ifPresent(meant -> report.warn(
+                            "etcd does not know the key " + key + " and starts without it", "write " + meant));
             return;
         }
-        if (value.isNull()
-                || (!key.equals("discovery")
-                        && Arrays.stream(DroppedFlags.values()).anyMatch(dropped -> dropped.has(key)))) {
+        if (value.isNull() || (!key.equals("discovery") && RemovedFlags.isRemovedInAny(key))) {
             return;
         }
         var wrong = wrongType(key, kind.get(), value);
-        wrong.ifPresent(wanted -> findings.add(CheckLine.fail(
-                label + ": etcd refuses to start with "
+        wrong.ifPresent(wanted -> report.fail(
+                "etcd refuses to start with "
                         + (value.isArray() ? "a list" : value.isObject() ? "a mapping" : value.toString()) + " under "
                         + key,
-                "write " + wanted)));
+                "write " + wanted));
         var text = value.isArray()
                 ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
                 : value.isNumber() && kind.get() != FlagKind.TEXT
@@ -120,6 +109,6 @@ final class OwnConfiguration {
     }
 
     private static String usual(String key) {
-        return key.replaceFirst("^(--|ETCD_)", "").replace('_', '-').toLowerCase(Locale.ROOT);
+        return SettingNames.normalize(key.replaceFirst("^(--|ETCD_)", ""));
     }
 }

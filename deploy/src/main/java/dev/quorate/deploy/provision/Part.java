@@ -2,7 +2,7 @@ package dev.quorate.deploy.provision;
 
 /// One file of a unit: the unit's own, or a drop-in.
 ///
-/// - `label`: its name in findings
+/// - `label`: its name in the report
 /// - `name`: the file name, such as `99-restore.conf`
 record Part(String label, String name, Place place, UnitText text) {
     /// Where the file is, or will be; a later place hides files of the same name in an earlier one
@@ -15,9 +15,5 @@ record Part(String label, String name, Place place, UnitText text) {
 
     boolean isDropIn() {
         return name.endsWith(".conf");
-    }
-
-    String at(UnitText.Entry entry) {
-        return label + ":" + entry.line();
     }
 }

@@ -3,16 +3,16 @@ package dev.quorate.deploy.provision;
 import dev.quorate.deploy.check.CheckLine;
 import java.util.List;
 
-/// The result of reading a file: the units in it, and findings about the file itself.
-record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<CheckLine> findings) {
-    Read(List<HostUnit> units, List<CheckLine> findings) {
-        this(units, List.of(), findings);
+/// The result of reading a file: the units in it, and the check lines about the file itself.
+record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<CheckLine> lines) {
+    Read(List<HostUnit> units, List<CheckLine> lines) {
+        this(units, List.of(), lines);
     }
 
     Read {
         units = List.copyOf(units);
         environmentFiles = List.copyOf(environmentFiles);
-        findings = List.copyOf(findings);
+        lines = List.copyOf(lines);
     }
 
     static Read nothing(CheckLine why) {

@@ -20,11 +20,9 @@ final class ServiceKeys {
         return KNOWN.contains(key) || key.startsWith("X-");
     }
 
-    /// Returns the key that was probably meant: it differs in case, or by a slip of the finger.
+    /// Returns the key that was probably meant: it differs in case, or by a typo.
     static Optional<String> near(String key) {
-        return KNOWN.stream()
-                .filter(known -> known.equalsIgnoreCase(key) || Spelling.isSlip(known, key))
-                .findFirst();
+        return Spelling.suggest(key, KNOWN);
     }
 
     private static Set<String> read() {

@@ -1,9 +1,12 @@
 package dev.quorate.deploy.provision;
 
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.settings.ParsedFlags;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.StartArguments;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,7 +16,7 @@ import java.util.regex.Pattern;
 /// such as `initial-cluster`.
 ///
 /// - `program`: what ExecStart runs, if the files say
-record Settings(Optional<String> program, Flags flags, SortedMap<String, String> variables) {
+record Settings(Optional<String> program, ParsedFlags flags, SortedMap<String, String> variables) {
     private static final Pattern OPEN =
             Pattern.compile("<[^<>]+>|\\{(?:(?:PRIVATE|PUBLIC)_IPV[46]|HOSTNAME)}|\\$\\{?[A-Za-z_]");
 
@@ -23,27 +26,23 @@ record Settings(Optional<String> program, Flags flags, SortedMap<String, String>
                 : computed.starts().getLast();
         var variables = new TreeMap<String, String>();
         computed.environment().forEach((name, value) -> {
-            if (name.startsWith("ETCD_")) {
+            if (SettingNames.isVariable(name)) {
                 variables.put(name, value);
             }
         });
-        return new Settings(start.stream().findFirst(), Flags.of(start), variables);
-    }
-
-    static String variable(String setting) {
-        return "ETCD_" + setting.toUpperCase(Locale.ROOT).replace('-', '_');
+        return new Settings(start.stream().findFirst(), ParsedFlags.parse(start), variables);
     }
 
     /// Returns the setting's value. etcd treats an empty value as unset.
     Optional<String> value(String setting) {
         return Optional.ofNullable(flags.values().get(setting))
-                .or(() -> Optional.ofNullable(variables.get(variable(setting))))
+                .or(() -> Optional.ofNullable(variables.get(SettingNames.toVariable(setting))))
                 .filter(value -> !value.isEmpty());
     }
 
     /// Returns the setting's name as the files write it.
     String written(String setting) {
-        return flags.values().containsKey(setting) ? "--" + setting : variable(setting);
+        return hasFlag(setting) ? "--" + setting : SettingNames.toVariable(setting);
     }
 
     boolean has(String setting) {
@@ -76,12 +75,28 @@ record Settings(Optional<String> program, Flags flags, SortedMap<String, String>
 
     /// Returns whether the flags are etcd's: the unit may start k3s, rkt or a script with flags of their own.
     boolean startsEtcd() {
-        return isWrapped()
-                || program.filter(word -> word.matches("(.*/)?etcd2?")).isPresent();
+        return isWrapped() || program.filter(StartArguments::isEtcd).isPresent();
     }
 
     /// Returns whether the program is Container Linux's wrapper, whose unit sets ETCD_NAME=%m.
     boolean isWrapped() {
         return program.filter(word -> word.endsWith("/etcd-wrapper")).isPresent();
+    }
+
+    /// Returns the items of a list that are valid URLs.
+    List<Url> listUrls(String setting) {
+        return items(setting).stream().flatMap(item -> Url.parse(item).stream()).toList();
+    }
+
+    boolean hasFlag(String setting) {
+        return flags.values().containsKey(setting);
+    }
+
+    boolean hasValue(String setting, String wanted) {
+        return value(setting).equals(Optional.of(wanted));
+    }
+
+    boolean isOlderThan(int major, int minor) {
+        return version().filter(version -> !version.isAtLeast(major, minor, 0)).isPresent();
     }
 }

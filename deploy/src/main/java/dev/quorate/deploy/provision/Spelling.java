@@ -1,11 +1,28 @@
 package dev.quorate.deploy.provision;
 
-/// Tells a slip of the finger from another word.
+import dev.quorate.core.settings.FlagKind;
+import dev.quorate.core.settings.SettingNames;
+import java.util.Collection;
+import java.util.Optional;
+/// Finds the name that was probably meant by one with a typo.
+
 final class Spelling {
     private Spelling() {}
 
+    /// Returns the first known name that differs only in case, or by one typo.
+    static Optional<String> suggest(String written, Collection<String> known) {
+        return known.stream()
+                .filter(one -> one.equalsIgnoreCase(written) || isTypo(one, written))
+                .findFirst();
+    }
+
+    static Optional<String> suggestFlag(String written) {
+        var flag = SettingNames.normalize(written);
+        return FlagKind.of(flag).map(_ -> flag).or(() -> suggest(flag, FlagKind.listAllFlags()));
+    }
+
     /// Whether one letter is missing, extra or wrong, or two neighbors are swapped.
-    static boolean isSlip(String one, String other) {
+    private static boolean isTypo(String one, String other) {
         var shorter = Math.min(one.length(), other.length());
         var head = 0;
         while (head < shorter && one.charAt(head) == other.charAt(head)) {

@@ -1,10 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.deploy.check.CheckLine;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The four kinds of configuration that write units, and the keys that each knows. They look alike, and a key of one
@@ -46,90 +43,77 @@ enum TreeForm {
                 : title;
     }
 
-    /// Judges only what concerns etcd.
-    List<CheckLine> findings(String label, JsonNode root) {
-        var findings = new ArrayList<CheckLine>();
+    /// Checks only what concerns etcd.
+    void check(JsonNode root, LintReport report) {
         if (this == BUTANE) {
-            findings.addAll(butane(label, root));
+            checkButane(root, report);
         }
         var top = root.path(this == CLOUD_CONFIG ? "coreos" : "systemd");
         if (this != CLOUD_CONFIG) {
-            findings.addAll(unknown(label + ", systemd", top, "units"));
+            checkKeys(top, "units", report.withLabel(report.label() + ", systemd"));
         }
-        var third = this == IGNITION
+        var isIgnition3 = this == IGNITION
                 && root.path("ignition").path("version").asText().startsWith("3");
         for (var unit : top.path("units")) {
             var name = unit.path("name").asText();
             if (!name.startsWith("etcd")) {
                 continue;
             }
-            var where = label + ", " + name;
-            findings.addAll(unknown(where, unit, third ? ofUnit.replace("enable ", "") : ofUnit));
+            var atUnit = report.withLabel(report.label() + ", " + name);
+            checkKeys(unit, isIgnition3 ? ofUnit.replace("enable ", "") : ofUnit, atUnit);
             if (!name.contains(".")) {
-                findings.add(CheckLine.fail(where + ": a unit's name needs its ending", "write " + name + ".service"));
+                atUnit.fail("a unit's name needs its ending", "write " + name + ".service");
             }
             Stream.of("dropins", "drop-ins", "drop_ins")
                     .flatMap(key -> unit.path(key).valueStream())
-                    .forEach(dropIn -> findings.addAll(dropIn(where, dropIn)));
-            if (unit.has("contents_local")) {
-                findings.add(local(where, unit));
-            }
+                    .forEach(dropIn -> checkDropIn(dropIn, atUnit));
+            warnOfLocalContents(unit, atUnit);
         }
-        return findings;
     }
 
-    private List<CheckLine> dropIn(String unit, JsonNode dropIn) {
+    private void checkDropIn(JsonNode dropIn, LintReport atUnit) {
         var name = dropIn.path("name").asText();
-        var findings = new ArrayList<>(unknown(unit + " " + name, dropIn, ofDropIn));
+        var report = atUnit.withLabel(atUnit.label() + " " + name);
+        checkKeys(dropIn, ofDropIn, report);
         if (!name.endsWith(".conf")) {
-            findings.add(CheckLine.fail(
-                    unit + " " + name + ": systemd reads only drop-ins that end in .conf", "add that ending"));
+            report.fail("systemd reads only drop-ins that end in .conf", "add that ending");
         }
-        if (dropIn.has("contents_local")) {
-            findings.add(local(unit + " " + name, dropIn));
-        }
-        return findings;
+        warnOfLocalContents(dropIn, report);
     }
 
-    private static CheckLine local(String where, JsonNode node) {
-        return CheckLine.warn(
-                where + ": " + node.path("contents_local").asText() + " was not checked", "name that file too");
+    private static void warnOfLocalContents(JsonNode node, LintReport report) {
+        if (node.has("contents_local")) {
+            report.warn(node.path("contents_local").asText() + " was not checked", "name that file too");
+        }
     }
 
-    private List<CheckLine> butane(String label, JsonNode root) {
-        var findings = new ArrayList<>(unknown(label, root, BUTANE_TOP));
+    private void checkButane(JsonNode root, LintReport report) {
+        checkKeys(root, BUTANE_TOP, report);
         if (!root.path("version").asText().matches("\\d+\\.\\d+\\.\\d+.*")) {
-            findings.add(CheckLine.fail(
-                    label + ": Butane refuses a file without a valid version", "write one, as in version: 1.0.0"));
+            report.fail("Butane refuses a file without a valid version", "write one, as in version: 1.0.0");
         }
         for (var file : root.path("storage").path("files")) {
-            var where = label + ", " + file.path("path").asText();
-            if (file.path("path").asText().contains("etcd")) {
-                findings.addAll(unknown(where, file, BUTANE_FILE));
-                findings.addAll(unknown(where, file.path("contents"), BUTANE_CONTENTS));
+            var path = file.path("path").asText();
+            if (path.contains("etcd")) {
+                var atFile = report.withLabel(report.label() + ", " + path);
+                checkKeys(file, BUTANE_FILE, atFile);
+                checkKeys(file.path("contents"), BUTANE_CONTENTS, atFile);
                 if (file.path("contents").isTextual()) {
-                    findings.add(CheckLine.fail(
-                            where + ": Butane refuses a text directly under contents", "put it under contents.inline"));
+                    atFile.fail("Butane refuses a text directly under contents", "put it under contents.inline");
                 }
             }
         }
-        return findings;
     }
 
-    private List<CheckLine> unknown(String where, JsonNode node, String keys) {
+    private void checkKeys(JsonNode node, String keys, LintReport report) {
         var known = List.of(keys.split(" ", -1));
-        return node.propertyStream()
-                .map(entry -> entry.getKey())
-                .filter(key -> !known.contains(key))
-                .map(key -> CheckLine.fail(
-                        where + ": " + title + " knows no key " + key + " and leaves it out",
-                        meant(key, known).map(one -> "write " + one).orElse("use only " + String.join(", ", known))))
-                .toList();
-    }
-
-    private static Optional<String> meant(String key, List<String> known) {
-        return known.stream()
-                .filter(one -> one.equalsIgnoreCase(key) || Spelling.isSlip(one, key))
-                .findFirst();
+        node.forEachEntry((key, _) -> {
+            if (!known.contains(key)) {
+                var instead = Spelling.suggest(key, known)
+                        .map("write "::concat)
+                        .orElse("use only " + String.join(", ", known));
+                report.fail(title + " knows no key " + key + " and leaves it out", instead);
+            }
+        });
     }
 }

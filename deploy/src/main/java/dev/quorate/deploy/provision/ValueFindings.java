@@ -1,77 +1,69 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.CheckLine;
-import java.util.ArrayList;
+import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Checks the values: no quotes reach etcd, no placeholder is left, and schemes match where they must.
-record ValueFindings(HostUnit unit, Settings settings) {
-    static final List<String> URLS =
+record ValueFindings(HostUnit unit, Settings settings, LintReport report) {
+    private static final List<String> URLS =
             List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls", "advertise-client-urls");
     private static final Pattern PLACEHOLDER = Pattern.compile("<[^<>%]+>");
 
-    List<CheckLine> list() {
-        var findings = new ArrayList<CheckLine>();
-        findings.addAll(quotes());
-        findings.addAll(placeholders());
-        findings.addAll(malformed());
-        findings.addAll(schemes("listen-peer-urls", "initial-advertise-peer-urls"));
-        findings.addAll(schemes("listen-client-urls", "advertise-client-urls"));
-        findings.addAll(mixedList());
-        findings.addAll(certificate("listen-peer-urls", "peer-"));
-        findings.addAll(certificate("listen-client-urls", ""));
-        findings.addAll(wrappedName());
-        return findings;
+    void run() {
+        valuesAsWritten().forEach(this::checkQuotes);
+        checkPlaceholders();
+        URLS.forEach(this::checkUrlSyntax);
+        checkSchemesMatch("listen-peer-urls", "initial-advertise-peer-urls");
+        checkSchemesMatch("listen-client-urls", "advertise-client-urls");
+        checkMixedSchemes();
+        checkTlsFiles("listen-peer-urls", "peer-");
+        checkTlsFiles("listen-client-urls", "");
+        checkWrapperName();
     }
 
     /// Returns each value under the name it is written with. The options in `ETCD_OPTS` count as flags.
-    private Map<String, String> values() {
+    private Map<String, String> valuesAsWritten() {
         var values = new TreeMap<>(settings.variables());
         values.remove("ETCD_OPTS");
         settings.flags().values().forEach((flag, value) -> values.put("--" + flag, value));
         return values;
     }
 
-    private List<CheckLine> quotes() {
-        return values().entrySet().stream()
-                .filter(entry -> hasQuotes(entry.getValue()))
-                .map(entry -> CheckLine.fail(
-                        unit.label() + ": the value of " + entry.getKey() + " has quotes in it, which reach etcd: "
-                                + entry.getValue(),
-                        "remove them; systemd needs only one pair, around NAME=VALUE"))
-                .toList();
+    private void checkQuotes(String name, String value) {
+        if (hasQuotes(value)) {
+            report.fail(
+                    "the value of " + name + " has quotes in it, which reach etcd: " + value,
+                    "remove them; systemd needs only one pair, around NAME=VALUE");
+        }
     }
 
-    private List<CheckLine> placeholders() {
-        var left = values().values().stream()
+    private void checkPlaceholders() {
+        var left = valuesAsWritten().values().stream()
                 .flatMap(value -> PLACEHOLDER.matcher(value).results())
                 .map(match -> match.group())
                 .collect(Collectors.toCollection(TreeSet::new));
-        return left.isEmpty()
-                ? List.of()
-                : List.of(CheckLine.warn(
-                        unit.label() + ": still to be filled in: " + String.join(", ", left),
-                        "write the values before a host gets the file"));
+        if (!left.isEmpty()) {
+            report.warn(
+                    "still to be filled in: " + String.join(", ", left),
+                    "write the values before a host gets the file");
+        }
     }
 
-    private List<CheckLine> malformed() {
-        return URLS.stream()
-                .flatMap(setting -> settings.items(setting).stream()
-                        .filter(item -> Url.parse(item).isEmpty() && !hasQuotes(item) && !item.matches("unixs?://.+"))
-                        .map(item -> CheckLine.fail(
-                                unit.label() + ": `" + item + "` in " + settings.written(setting)
-                                        + " is not a valid etcd URL",
-                                "write http://HOST:PORT or https://HOST:PORT")))
-                .toList();
+    private void checkUrlSyntax(String setting) {
+        for (var item : settings.items(setting)) {
+            if (Url.parse(item).isEmpty() && !hasQuotes(item) && !item.matches("unixs?://.+")) {
+                report.fail(
+                        "`" + item + "` in " + settings.written(setting) + " is not a valid etcd URL",
+                        "write http://HOST:PORT or https://HOST:PORT");
+            }
+        }
     }
 
     static boolean hasQuotes(String item) {
@@ -82,68 +74,58 @@ record ValueFindings(HostUnit unit, Settings settings) {
         return text.chars().anyMatch(c -> "“”„‘’".indexOf(c) >= 0);
     }
 
-    private List<CheckLine> schemes(String listen, String advertise) {
-        var offered = schemes(listen);
-        var told = schemes(advertise);
-        return offered.isEmpty() || offered.containsAll(told)
-                ? List.of()
-                : List.of(CheckLine.fail(
-                        unit.label() + ": " + settings.written(advertise) + " says " + String.join(" and ", told)
-                                + ", and " + settings.written(listen) + " listens with "
-                                + String.join(" and ", offered),
-                        "write the same scheme in both"));
-    }
-
-    private Set<String> schemes(String setting) {
-        return urls(settings.items(setting).stream());
-    }
-
-    private static Set<String> urls(Stream<String> texts) {
-        return texts.map(Url::parse)
-                .flatMap(Optional::stream)
-                .map(Url::scheme)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private List<CheckLine> mixedList() {
-        var listed = InitialCluster.of(settings).urls().stream()
-                .map(Url::scheme)
-                .collect(Collectors.toCollection(TreeSet::new));
-        var own = schemes("initial-advertise-peer-urls");
-        listed.addAll(own);
-        return listed.size() < 2
-                ? List.of()
-                : List.of(CheckLine.fail(
-                        unit.label() + ": http and https are mixed among the peers",
-                        "write the one that the running members have, in initial-cluster and for this host"));
-    }
-
-    private List<CheckLine> certificate(String listen, String peer) {
-        var secure = schemes(listen).contains("https");
-        var automatic = settings.value(peer + "auto-tls").filter(FlagKind::isOn).isPresent();
-        if (secure && !automatic && !(settings.has(peer + "cert-file") && settings.has(peer + "key-file"))) {
-            return List.of(CheckLine.fail(
-                    unit.label() + ": " + settings.written(listen) + " is https, without " + peer + "cert-file and "
-                            + peer + "key-file",
-                    "write both, and " + peer + "trusted-ca-file as on the other members"));
+    private void checkSchemesMatch(String listen, String advertise) {
+        var listening = listSchemes(listen);
+        var advertised = listSchemes(advertise);
+        if (!listening.isEmpty() && !listening.containsAll(advertised)) {
+            report.fail(
+                    settings.written(advertise) + " says " + String.join(" and ", advertised) + ", and "
+                            + settings.written(listen) + " listens with " + String.join(" and ", listening),
+                    "write the same scheme in both");
         }
-        return !secure && !schemes(listen).isEmpty() && settings.has(peer + "cert-file")
-                ? List.of(CheckLine.warn(
-                        unit.label() + ": " + settings.written(peer + "cert-file") + " is set, and "
-                                + settings.written(listen) + " is plain http, which ignores it",
-                        "write https, if the other members have it"))
-                : List.of();
     }
 
-    private List<CheckLine> wrappedName() {
-        var unset = unit.read().stream()
+    private Set<String> listSchemes(String setting) {
+        return settings.listUrls(setting).stream().map(Url::scheme).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void checkMixedSchemes() {
+        var schemes = new TreeSet<>(listSchemes("initial-advertise-peer-urls"));
+        InitialCluster.of(settings).urls().forEach(url -> schemes.add(url.scheme()));
+        if (schemes.size() > 1) {
+            report.fail(
+                    "http and https are mixed among the peers",
+                    "write the one that the running members have, in initial-cluster and for this host");
+        }
+    }
+
+    private void checkTlsFiles(String listen, String peer) {
+        var schemes = listSchemes(listen);
+        var certificate = peer + "cert-file";
+        var isAutomatic = SettingValues.isTrue(settings.value(peer + "auto-tls").orElse(""));
+        if (schemes.contains("https")
+                && !isAutomatic
+                && !(settings.has(certificate) && settings.has(peer + "key-file"))) {
+            report.fail(
+                    settings.written(listen) + " is https, without " + certificate + " and " + peer + "key-file",
+                    "write both, and " + peer + "trusted-ca-file as on the other members");
+        } else if (schemes.equals(Set.of("http")) && settings.has(certificate)) {
+            report.warn(
+                    settings.written(certificate) + " is set, and " + settings.written(listen)
+                            + " is plain http, which ignores it",
+                    "write https, if the other members have it");
+        }
+    }
+
+    private void checkWrapperName() {
+        var isUnset = unit.read().stream()
                 .flatMap(part -> part.text().all("UnsetEnvironment").stream())
                 .anyMatch(entry -> Words.ofAssignments(entry.value()).words().contains("ETCD_NAME"));
-        return settings.isWrapped() && settings.flags().values().containsKey("name") && !unset && !unit.isWhole()
-                ? List.of(CheckLine.warn(
-                        unit.label() + ": --name is given beside the ETCD_NAME=%m of Container Linux's own unit, which"
-                                + " etcd 3.4 and newer refuse; Flatcar's wrapper takes it away",
-                        "add a drop-in with [Service] and UnsetEnvironment=ETCD_NAME"))
-                : List.of();
+        if (settings.isWrapped() && settings.hasFlag("name") && !isUnset && !unit.isWhole()) {
+            report.warn(
+                    "--name is given beside the ETCD_NAME=%m of Container Linux's own unit, which etcd 3.4 and newer"
+                            + " refuse; Flatcar's wrapper takes it away",
+                    "add a drop-in with [Service] and UnsetEnvironment=ETCD_NAME");
+        }
     }
 }

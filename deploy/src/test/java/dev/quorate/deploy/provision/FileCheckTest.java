@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.deploy.check.CheckLine;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,7 +177,9 @@ final class FileCheckTest {
         var etc = new Part("etc", "99-restore.conf", Part.Place.ETC, UnitText.read("[Service]\nEnvironment=A=etc\n"));
         var unit = new HostUnit("etcd2", "etcd2.service", List.of(etc, run));
         assertThat(Computed.of(unit).environment()).containsEntry("A", "etc");
-        assertThat(new PlaceFindings(unit).list())
+        var report = new LintReport(unit.label(), new ArrayList<>());
+        FileCheck.checkOverrides(unit, report);
+        assertThat(report.lines())
                 .extracting(CheckLine::line)
                 .anyMatch(line -> line.startsWith("fail  run: etc has the same name and hides it"));
     }

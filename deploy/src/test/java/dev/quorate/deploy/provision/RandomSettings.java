@@ -1,5 +1,6 @@
 package dev.quorate.deploy.provision;
 
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ final class RandomSettings {
         settings.putIfAbsent("name", "kv1");
         return settings.entrySet().stream()
                 .map(one -> pick("", "", "  ", "# why\n", "\n; why\n", "[member]\n")
-                        + Settings.variable(one.getKey())
+                        + SettingNames.toVariable(one.getKey())
                         + pick("=", "=", " = ")
                         + quoted(one.getValue())
                         + pick("\n", " \n"))

@@ -2,6 +2,7 @@ package dev.quorate.deploy.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.settings.ParsedFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,7 @@ final class UnitTextTest {
 
     @Test
     void flags_are_read_as_go_reads_them() {
-        var flags = Flags.of(List.of(
+        var flags = ParsedFlags.parse(List.of(
                 "etcd", "--a=b=c", "-d", "e", "--force-new-cluster", "--name:", "n4", "--listen:http://x", "--a=z"));
         assertThat(flags.values())
                 .isEqualTo(Map.of("a", "z", "d", "e", "force-new-cluster", "true", "name", "n4", "listen", "http://x"));

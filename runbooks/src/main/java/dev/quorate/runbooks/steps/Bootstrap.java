@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.settings.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,7 +59,7 @@ public record Bootstrap(List<Seat> others, String name, List<Url> own, Map<Strin
     }
 
     static boolean hasVariable(String variable) {
-        return variable.startsWith("ETCD_") && has(key(variable));
+        return SettingNames.isVariable(variable) && has(key(variable));
     }
 
     static boolean hasFlag(String flag) {
@@ -73,11 +73,11 @@ public record Bootstrap(List<Seat> others, String name, List<Url> own, Map<Strin
 
     /// Converts `--initial-cluster` to `ETCD_INITIAL_CLUSTER`.
     static String variable(String flag) {
-        return "ETCD_" + flag.replaceFirst("--?", "").toUpperCase(Locale.ROOT).replace('-', '_');
+        return SettingNames.toVariable(flag.replaceFirst("--?", ""));
     }
 
     /// Converts `ETCD_INITIAL_CLUSTER` to `initial-cluster`: the flag, and the key in a configuration file.
     static String key(String variable) {
-        return variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        return SettingNames.toFlag(variable);
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.deploy.provision;
+package dev.quorate.core.settings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,20 +13,20 @@ import java.util.TreeMap;
 ///   are also in `values`
 /// - `withoutValue`: flags that need a value and have none
 /// - `strays`: words that belong to no flag, each with the flag before it
-record Flags(
+public record ParsedFlags(
         SortedMap<String, String> values,
         SortedMap<String, String> withColon,
         List<String> withoutValue,
         SortedMap<String, String> strays) {
-    static Flags of(List<String> arguments) {
-        var reading = new Reading(arguments);
-        while (reading.at < arguments.size()) {
-            reading.next();
+    public static ParsedFlags parse(List<String> arguments) {
+        var parser = new Parser(arguments);
+        while (parser.at < arguments.size()) {
+            parser.readNextFlag();
         }
-        return new Flags(reading.values, reading.withColon, reading.withoutValue, reading.strays);
+        return new ParsedFlags(parser.values, parser.withColon, parser.withoutValue, parser.strays);
     }
 
-    private static final class Reading {
+    private static final class Parser {
         private final List<String> arguments;
         private final SortedMap<String, String> values = new TreeMap<>();
         private final SortedMap<String, String> withColon = new TreeMap<>();
@@ -36,17 +36,17 @@ record Flags(
         private String previous = "";
         private int at = 1;
 
-        Reading(List<String> arguments) {
+        Parser(List<String> arguments) {
             this.arguments = arguments;
             this.plain = arguments.stream()
                     .takeWhile(word -> word.chars().noneMatch(c -> "|&;<>`(){}$#\\".indexOf(c) >= 0))
                     .count();
         }
 
-        void next() {
+        void readNextFlag() {
             var word = arguments.get(at++);
             if (!word.startsWith("-")) {
-                if (!previous.isEmpty() && isPlain()) {
+                if (!previous.isEmpty() && isLiteralSoFar()) {
                     strays.put(previous, word);
                 }
                 previous = "";
@@ -57,23 +57,23 @@ record Flags(
             var equals = flag.indexOf('=');
             var colon = flag.indexOf(':');
             if (colon > 0 && (equals < 0 || colon < equals)) {
-                var value = colon == flag.length() - 1 ? following() : flag.substring(colon + 1);
+                var value = colon == flag.length() - 1 ? readOptionalValue() : flag.substring(colon + 1);
                 withColon.put(flag.substring(0, colon), value);
                 values.put(flag.substring(0, colon), value);
             } else if (equals >= 0) {
                 values.put(flag.substring(0, equals), flag.substring(equals + 1));
             } else {
-                values.put(flag, valueOf(flag));
+                values.put(flag, readValue(flag));
             }
         }
 
-        private String valueOf(String flag) {
+        private String readValue(String flag) {
             var kind = FlagKind.of(flag);
             if (kind.equals(Optional.of(FlagKind.SWITCH))) {
                 return "true";
             }
             if (kind.isEmpty()) {
-                return following();
+                return readOptionalValue();
             }
             if (at == arguments.size() || arguments.get(at).matches("(?s)--?[A-Za-z].*")) {
                 withoutValue.add(flag);
@@ -83,12 +83,12 @@ record Flags(
         }
 
         /// Whether the words so far reach etcd as they stand: a shell or a template may make something else of them.
-        private boolean isPlain() {
+        private boolean isLiteralSoFar() {
             return at <= plain;
         }
 
         /// Returns the next word unless it is a flag itself. A flag without a value means `true`.
-        private String following() {
+        private String readOptionalValue() {
             return at < arguments.size() && !arguments.get(at).startsWith("-") ? arguments.get(at++) : "true";
         }
     }

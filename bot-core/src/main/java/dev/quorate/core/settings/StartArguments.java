@@ -1,4 +1,4 @@
-package dev.quorate.core.cluster;
+package dev.quorate.core.settings;
 
 import java.util.List;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Reads etcd's flags out of an ExecStart.
-final class StartArguments {
+public final class StartArguments {
     private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
@@ -19,7 +19,7 @@ final class StartArguments {
     /// Expands variables by the rules of systemd.service(5). `$NAME` as a separate word becomes the words of that
     /// variable, or none if it is unset. `${NAME}` becomes its value anywhere. The text after `sh -c` is split into
     /// words.
-    static List<String> expanded(List<String> words, Map<String, String> environment) {
+    public static List<String> expanded(List<String> words, Map<String, String> environment) {
         var text = shellText(words);
         if (text < 0 && words.stream().noneMatch(word -> word.contains("$"))) {
             return words;
@@ -35,11 +35,11 @@ final class StartArguments {
     }
 
     /// Returns the index of the command text after `sh -c`; -1 if there is none.
-    static int shellText(List<String> words) {
+    public static int shellText(List<String> words) {
         return words.size() > 2 && isShell(words.getFirst()) && words.get(1).matches("-[a-z]*c") ? 2 : -1;
     }
 
-    static boolean isShell(String word) {
+    public static boolean isShell(String word) {
         return word.endsWith("sh") && SHELL.matcher(word).matches();
     }
 
@@ -54,7 +54,7 @@ final class StartArguments {
 
     /// The value of `--flag=value` or `--flag value`, with one dash or two; the last one wins, as in etcd.
     /// Empty for a switch that ends the line.
-    static Optional<String> ofFlag(List<String> arguments, String flag) {
+    public static Optional<String> ofFlag(List<String> arguments, String flag) {
         Optional<String> found = Optional.empty();
         for (var i = 0; i < arguments.size(); i++) {
             var argument = dashed(arguments.get(i));
@@ -71,12 +71,17 @@ final class StartArguments {
         return argument.startsWith("-") && !argument.startsWith("--") ? "-" + argument : argument;
     }
 
-    /// Returns a setting from the command line, else from the environment. Uses the container's if there is one.
-    static Optional<String> of(HostView.UnitFacts unit, String flag, String variable) {
-        var environment = unit.container().map(Container::environment).orElse(unit.environment());
-        return ofFlag(
-                        expanded(unit.container().map(Container::command).orElse(unit.arguments()), environment),
-                        "--" + flag)
-                .or(() -> Optional.ofNullable(environment.get(variable)));
+    /// Returns the names of the flags among these words, without dashes.
+    public static List<String> listFlags(List<String> words) {
+        return words.stream()
+                .filter(word -> word.matches("(?s)--?[a-z][\\w-]*(=.*)?"))
+                .map(word -> word.replaceFirst("^--?", "").split("=", 2)[0])
+                .distinct()
+                .toList();
+    }
+
+    /// Whether this program is etcd itself, and no wrapper.
+    public static boolean isEtcd(String program) {
+        return program.matches("(.*/)?etcd2?");
     }
 }

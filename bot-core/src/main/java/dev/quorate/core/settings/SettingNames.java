@@ -1,0 +1,45 @@
+package dev.quorate.core.settings;
+
+import java.util.Locale;
+
+/// Converts between the three names of a setting: its flag, its variable, and its key in the configuration file.
+public final class SettingNames {
+    private static final String PREFIX = "ETCD_";
+    private static final String PEER = "peer-";
+
+    private SettingNames() {}
+
+    public static boolean isVariable(String name) {
+        return name.startsWith(PREFIX);
+    }
+
+    /// Converts `initial-cluster` to `ETCD_INITIAL_CLUSTER`.
+    public static String toVariable(String flag) {
+        return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /// Converts `ETCD_INITIAL_CLUSTER` to `initial-cluster`.
+    public static String toFlag(String variable) {
+        return normalize(variable.substring(PREFIX.length()));
+    }
+
+    /// Converts a name with capitals or underscores to the form of a flag.
+    public static String normalize(String name) {
+        return name.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// Whether the configuration file has this setting in a block for TLS, and ignores it at the top.
+    public static boolean isInTlsBlock(String flag) {
+        return flag.matches("(peer-)?((client-)?(cert|key)-file|client-cert-auth|trusted-ca-file|auto-tls)");
+    }
+
+    /// Returns the key in the configuration file, one in a block as `peer-transport-security.cert-file`.
+    public static String toConfigKey(String flag) {
+        if (!isInTlsBlock(flag)) {
+            return flag;
+        }
+        return flag.startsWith(PEER)
+                ? "peer-transport-security." + flag.substring(PEER.length())
+                : "client-transport-security." + flag;
+    }
+}

@@ -1,0 +1,58 @@
+package dev.quorate.core.settings;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The values with which etcd starts.
+public final class SettingValues {
+    private static final Map<String, List<String>> CHOICES = Map.of(
+            "auto-compaction-mode", List.of("periodic", "revision"),
+            "log-level", List.of("debug", "info", "warn", "error", "dpanic", "panic", "fatal"),
+            "logger", List.of("zap", "capnslog"),
+            "discovery-fallback", List.of("exit", "proxy"),
+            "proxy", List.of("off", "readonly", "on"));
+    private static final BigInteger LONGEST_ELECTION_MILLIS = BigInteger.valueOf(50_000);
+
+    private SettingValues() {}
+
+    /// Returns what to write instead, if etcd refuses this value. An unknown flag takes any.
+    public static Optional<String> findCorrection(String flag, String value) {
+        var kind = FlagKind.of(flag).orElse(FlagKind.TEXT);
+        if (!kind.accepts(value)) {
+            return Optional.of(kind.expected());
+        }
+        if (flag.equals("auto-compaction-retention") && !isRetention(value)) {
+            return Optional.of("a number, or a time in h, m or s, such as 24h");
+        }
+        return Optional.ofNullable(CHOICES.get(flag))
+                .filter(choices -> !choices.contains(value))
+                .map(choices -> "one of " + String.join(", ", choices));
+    }
+
+    /// `auto-compaction-retention` is a number of hours or revisions, or a duration. etcd panics at a negative one.
+    public static boolean isRetention(String value) {
+        return value.matches("\\+?\\d{1,18}") || (!value.startsWith("-") && FlagKind.DURATION.accepts(value));
+    }
+
+    public static boolean isCipherList(String value) {
+        return value.matches("TLS_[A-Z0-9_]+(,TLS_[A-Z0-9_]+)*");
+    }
+
+    /// Whether etcd accepts this heartbeat interval together with this election timeout, both in milliseconds.
+    public static boolean isValidTiming(BigInteger heartbeat, BigInteger election) {
+        return heartbeat.signum() > 0
+                && heartbeat.multiply(BigInteger.valueOf(5)).compareTo(election) <= 0
+                && election.compareTo(LONGEST_ELECTION_MILLIS) <= 0;
+    }
+
+    public static boolean isTrue(String value) {
+        return value.matches("1|t|T|true|TRUE|True");
+    }
+
+    /// Not the opposite of `isTrue`: in a live unit, a switch without a value is read with the word after it.
+    public static boolean isFalse(String value) {
+        return value.matches("(?i)0|f|false");
+    }
+}
