@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.testing.Violations;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

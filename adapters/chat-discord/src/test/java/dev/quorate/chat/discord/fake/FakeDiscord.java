@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

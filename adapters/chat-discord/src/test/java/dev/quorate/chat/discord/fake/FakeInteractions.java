@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.fake;
 
+import dev.quorate.core.testing.ViolationLog;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

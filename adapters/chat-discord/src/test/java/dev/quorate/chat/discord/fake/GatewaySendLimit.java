@@ -1,5 +1,6 @@
 package dev.quorate.chat.discord.fake;
 
+import dev.quorate.core.testing.ViolationLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.java_websocket.WebSocket;

@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.ViolationLog;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -2,6 +2,8 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.ViolationLog;
+import dev.quorate.core.testing.Violations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.ViolationLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

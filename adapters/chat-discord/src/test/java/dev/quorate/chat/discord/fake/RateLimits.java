@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.testing.ViolationLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

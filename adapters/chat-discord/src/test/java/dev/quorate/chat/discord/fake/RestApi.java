@@ -7,6 +7,7 @@ import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.testing.ViolationLog;
 
 /// What follows the first answer to an interaction, by its token, which lives for fifteen minutes.
 final class WebhookRoutes {

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.fake;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.quorate.core.testing.Violations;
 import java.util.HashSet;
 
 /// Rules of each kind of block that we know. One that we do not know is a violation.

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.quorate.core.testing.ViolationLog;
 
 /// The chat.* methods, with which the bot posts.
 final class ChatMethods {

@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.ViolationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,6 +9,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.google.gson.JsonObject;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.ViolationLog;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

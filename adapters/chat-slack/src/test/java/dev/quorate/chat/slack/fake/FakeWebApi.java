@@ -7,6 +7,7 @@ import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import com.google.gson.JsonParser;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

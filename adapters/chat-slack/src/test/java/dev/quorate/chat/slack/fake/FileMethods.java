@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.fake;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.fake;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.quorate.contract.FlushingServer;
+import dev.quorate.core.testing.ViolationLog;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.quorate.core.testing.Violations;
 import org.jspecify.annotations.Nullable;
 
 /// Rules of the text and confirm composition objects.

@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.fake;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.quorate.core.testing.ViolationLog;
 
 /// Modals and the Home tab.
 final class ViewMethods {

@@ -1,14 +1,14 @@
-package dev.quorate.chat.discord.fake;
+package dev.quorate.core.testing;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Sentences about what is wrong, each with its place.
-final class Violations {
+public final class Violations {
     private final String place;
     private final List<String> found;
 
-    Violations(String place) {
+    public Violations(String place) {
         this(place, new ArrayList<>());
     }
 
@@ -17,26 +17,26 @@ final class Violations {
         this.found = found;
     }
 
-    /// The same list, one place deeper.
-    Violations in(String deeper) {
+    /// Returns a view of the same list for a nested place.
+    public Violations in(String deeper) {
         return new Violations(place + "." + deeper, found);
     }
 
-    void say(String what, String why) {
+    public void say(String what, String why) {
         found.add(place + (what.isEmpty() ? "" : "." + what) + ": " + why);
     }
 
-    void when(boolean wrong, String what, String why) {
+    public void when(boolean wrong, String what, String why) {
         if (wrong) {
             say(what, why);
         }
     }
 
-    void most(String what, int has, int most) {
+    public void most(String what, int has, int most) {
         when(has > most, what, has + " of at most " + most);
     }
 
-    List<String> all() {
+    public List<String> all() {
         return List.copyOf(found);
     }
 }
