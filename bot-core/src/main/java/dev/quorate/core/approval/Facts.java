@@ -1,6 +1,5 @@
 package dev.quorate.core.approval;
 
-import java.util.HashMap;
 import java.util.Map;
 
 /// What is known at one moment about everybody whose consent a plan depends on.
@@ -14,12 +13,5 @@ public record Facts(Standing asker, Map<String, Standing> voters) {
 
     public Standing voter(String account) {
         return voters.getOrDefault(account, Standing.NOBODY);
-    }
-
-    /// Returns a copy with what is known of one more account.
-    public Facts with(String account, Standing standing) {
-        var more = new HashMap<>(voters);
-        more.put(account, standing);
-        return new Facts(asker, more);
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.approval;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Refusal;
@@ -116,14 +117,12 @@ final class Objections {
     static String tooFew(Request request, Support support) {
         var people = support.people().keySet();
         return "Nothing has been changed yet, and right now "
-                + (people.isEmpty() ? "nobody is" : "only " + String.join(", ", people) + " " + is(people.size()))
+                + (people.isEmpty()
+                        ? "nobody is"
+                        : "only " + String.join(", ", people) + " " + Amounts.plural(people.size(), "is", "are"))
                 + " for it. It takes " + (request.rule().approvals() + 1) + " people, "
                 + request.rule().approvals()
                 + " of them of " + request.rule().groups() + " and not " + request.asker() + ".";
-    }
-
-    private static String is(int people) {
-        return people == 1 ? "is" : "are";
     }
 
     /// Ends the text with one full stop.

@@ -3,9 +3,10 @@ package dev.quorate.core.approval;
 import java.time.Duration;
 import java.util.List;
 
-/// Identifies where an ask came from. The asker's name is not enough: the configuration can reassign it.
+/// Identifies where a request for a plan came from. The asker's name is not enough: the configuration can reassign
+/// it.
 ///
-/// - `accounts`: all accounts that the asker had then, starting with the one that sent the ask
+/// - `accounts`: all accounts that the asker had then, starting with the one that sent the request
 /// - `boot`: what `elapsed` is counted from; empty if unknown
 /// - `elapsed`: when the plan was posted, by a monotonic clock
 public record Origin(List<String> accounts, String boot, Duration elapsed) {

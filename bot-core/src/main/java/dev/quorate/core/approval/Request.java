@@ -4,7 +4,7 @@ import dev.quorate.core.plan.Plan;
 import java.time.Instant;
 import java.util.List;
 
-/// A plan submitted for approval, with the rule in force when it was posted, its expiry, and the ask's origin.
+/// A plan submitted for approval, with the rule in force when it was posted, its expiry, and where it was requested.
 public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
     /// Makes a request of which only the asker's name is known.
     public Request(Plan plan, Rule rule, Instant posted, Instant expires) {
@@ -33,7 +33,7 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
 
     /// What is still missing after these votes: `needs 1 more of etcd-oncall, not alice`.
     public String needs(List<Vote> votes) {
-        var given = votes.stream().filter(Vote.Yes.class::isInstance).count();
+        var given = Vote.approvals(votes).size();
         return "needs " + (rule.approvals() - given) + (given > 0 ? " more" : "") + " of " + rule.groups() + ", not "
                 + asker();
     }

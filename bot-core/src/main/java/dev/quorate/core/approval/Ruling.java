@@ -40,9 +40,7 @@ public sealed interface Ruling {
             return new Denied(denial.get());
         }
         var digest = request.plan().digest();
-        var yes = votes.stream()
-                .filter(Vote.Yes.class::isInstance)
-                .map(Vote.Yes.class::cast)
+        var yes = Vote.approvals(votes).stream()
                 .filter(vote -> Eligibility.isSound(request, digest, vote))
                 .toList();
         var people = yes.stream().map(Vote::person).collect(Collectors.toSet()).size();
@@ -59,14 +57,13 @@ public sealed interface Ruling {
                 .ask()
                 .reason()
                 .filter(why -> !why.isBlank())
-                .or(() -> votes.stream()
-                        .filter(Vote.Yes.class::isInstance)
-                        .flatMap(vote -> ((Vote.Yes) vote).reason().stream())
+                .or(() -> Vote.approvals(votes).stream()
+                        .flatMap(vote -> vote.reason().stream())
                         .filter(why -> !why.isBlank())
                         .findFirst());
     }
 
-    /// Whether the rule wants a reason that neither the ask nor any of these votes gave.
+    /// Whether the rule wants a reason that neither the request nor any of these votes gave.
     static boolean lacksReason(Request request, List<? extends Vote> votes) {
         return request.rule().reason() && reason(request, votes).isEmpty();
     }

@@ -36,6 +36,10 @@ public sealed interface Vote {
         return votes.stream().filter(No.class::isInstance).map(No.class::cast).findFirst();
     }
 
+    static List<Yes> approvals(List<? extends Vote> votes) {
+        return votes.stream().filter(Yes.class::isInstance).map(Yes.class::cast).toList();
+    }
+
     /// `named` is the cluster's name where the approver typed it.
     record Yes(
             String person,

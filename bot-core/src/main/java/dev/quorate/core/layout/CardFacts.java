@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -61,13 +62,12 @@ record CardFacts(Card card) {
 
     /// `1 approval`, or `1 more approval`.
     String missing() {
-        var given = card.votes().stream()
-                .filter(Vote.Yes.class::isInstance)
+        var given = Vote.approvals(card.votes()).stream()
                 .map(Vote::person)
                 .distinct()
                 .count();
         var missing = Math.max(1, card.request().rule().approvals() - given);
-        return missing + (given > 0 ? " more" : "") + (missing == 1 ? " approval" : " approvals");
+        return Amounts.count(missing, given > 0 ? "more approval" : "approval");
     }
 
     /// `etcd-oncall or platform-leads`.
@@ -212,7 +212,8 @@ record CardFacts(Card card) {
                                 .orElse(asker + " gave no reason.")));
     }
 
-    /// Only the numbers of the last look are stored. Where they are as expected, the plan knows the members' order.
+    /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'
+    /// order.
     private Optional<Row> members() {
         var expected = plan().membersAfter(card.verified());
         return card.now()
@@ -230,7 +231,7 @@ record CardFacts(Card card) {
                         "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.prose(news()))));
     }
 
-    /// Returns the run's last words, without the sentences that other rows have.
+    /// Returns the run's last status, without the sentences that other rows have.
     private String news() {
         var words = card.last().replace(card.now().abort(), "");
         return (card.state().underWay() ? IN_RISK.matcher(words).replaceAll("") : words)
@@ -262,6 +263,6 @@ record CardFacts(Card card) {
     }
 
     private Plan plan() {
-        return card.request().plan();
+        return card.plan();
     }
 }

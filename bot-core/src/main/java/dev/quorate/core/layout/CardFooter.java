@@ -13,7 +13,7 @@ public final class CardFooter {
     ///
     /// - `whole`: whether the card shows every step
     public static String of(Card card, boolean whole) {
-        var plan = card.request().plan();
+        var plan = card.plan();
         return "Run " + card.run() + ". Cluster seen at " + Utc.clock(plan.observedAt()) + ". Digest "
                 + plan.digest().hex() + "." + (card.state() == RunState.WAITING && whole ? words(card) : "");
     }

@@ -128,7 +128,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
     }
 
     private static String title(Card card) {
-        var title = card.request().plan().title();
+        var title = card.plan().title();
         return Escaped.forChat(card.state() == RunState.WAITING ? Headline.capital(title) : Headline.of(card));
     }
 
@@ -146,7 +146,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
         if (card.state().over() && card.state() != RunState.FAILED) {
             return List.of();
         }
-        var plan = card.request().plan();
+        var plan = card.plan();
         var remarks = plan.typedRemarks().all().stream()
                 .filter(remark -> isUnchanged(card) && !isAmong(facts, remark))
                 .toList();
@@ -202,9 +202,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
 
     /// The remarks describe the cluster before the first change. Until then `resume` and `retry` count as approvals.
     private static boolean isUnchanged(Card card) {
-        return card.request().plan().steps().stream()
-                .limit(card.verified())
-                .allMatch(step -> step.risk() == Risk.READ_ONLY);
+        return card.plan().steps().stream().limit(card.verified()).allMatch(step -> step.risk() == Risk.READ_ONLY);
     }
 
     /// Returns how many of the leading details fit.
@@ -233,8 +231,8 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
         if (notes > 0) {
             what.add(Amounts.count(notes, "note"));
         }
-        return Line.bold(
-                        String.join(" and ", what) + (steps.size() + notes == 1 ? " is" : " are") + " not shown here. ")
+        return Line.bold(String.join(" and ", what) + Amounts.plural(steps.size() + notes, " is", " are")
+                        + " not shown here. ")
                 .and("The whole plan is in ")
                 .andCode(WholePlan.fileName(card))
                 .and(

@@ -64,7 +64,7 @@ public final class Choices {
     }
 
     private static String which(Card card) {
-        var plan = card.request().plan();
+        var plan = card.plan();
         return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
                 + plan.digest().brief() + ": ";
     }
@@ -75,13 +75,13 @@ public final class Choices {
                     ? "Abort ends the run, and undoes the steps that can be undone."
                     : Headline.capital(card.now().abort().replace("`", "").replace('\n', ' '));
         }
-        var stakes = new Stakes(card.request().plan());
+        var stakes = new Stakes(card.plan());
         return stakes.loss("will be").map(loss -> loss + " ").orElse("") + stakes.undoing();
     }
 
     /// Returns the choices as commands to type, for a chat without buttons.
     public static Line inWords(Card card) {
-        var plan = card.request().plan().digest().brief();
+        var plan = card.plan().digest().brief();
         var words = switch (card.state()) {
             case WAITING -> List.of(Ruling.approval(card.request(), card.votes()), "deny " + plan + " because ...");
             case RUNNING -> List.of("stop " + plan);

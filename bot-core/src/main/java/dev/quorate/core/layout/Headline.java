@@ -13,20 +13,20 @@ public final class Headline {
 
     /// `Running step 3 of 14: replace member 10.0.1.2 in prod-eu`.
     public static String of(Card card) {
-        return state(card) + ": " + card.request().plan().title();
+        return state(card) + ": " + card.plan().title();
     }
 
     /// Returns the text for a phone's lock screen: cluster, state and action within the first 60 characters.
     public static String brief(Card card) {
-        var cluster = card.request().plan().ask().cluster().value();
+        var cluster = card.plan().ask().cluster().value();
         return Escaped.cut(cluster, CLUSTER) + " " + (card.state().over() ? card.word() : word(card.state())) + ": "
                 + action(card) + ".";
     }
 
     /// Returns the title without the cluster's name, which is shown next to it.
     public static String action(Card card) {
-        var title = card.request().plan().title();
-        var end = " in " + card.request().plan().ask().cluster();
+        var title = card.plan().title();
+        var end = " in " + card.plan().ask().cluster();
         return title.endsWith(end) ? title.substring(0, title.length() - end.length()) : title;
     }
 
@@ -37,15 +37,9 @@ public final class Headline {
     public static String word(RunState state) {
         return switch (state) {
             case WAITING -> "waiting for approval";
-            case RUNNING -> "running";
-            case PAUSED -> "paused";
+
             case NEEDS_PERSON -> "needs a person";
-            case STOPPED -> "stopped";
-            case DONE -> "done";
-            case FAILED -> "failed";
-            case DENIED -> "denied";
-            case EXPIRED -> "expired";
-            case VOID -> "void";
+            case RUNNING, PAUSED, STOPPED, DONE, FAILED, DENIED, EXPIRED, VOID -> state.word();
         };
     }
 
@@ -81,6 +75,6 @@ public final class Headline {
     }
 
     private static int steps(Card card) {
-        return card.request().plan().steps().size();
+        return card.plan().steps().size();
     }
 }

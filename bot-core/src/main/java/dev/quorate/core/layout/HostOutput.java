@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
@@ -56,7 +57,7 @@ public final class HostOutput {
                 .reversed();
         var hasErrors = !errors.isEmpty();
         shown.addAll(tail(others, TAIL, budget.output()));
-        var heading = heading(about) + ": " + total + (total == 1 ? " line" : " lines") + ", all in the file "
+        var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
                 + fileName(about) + "."
                 + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
         return Sheet.ofHostOutput(heading(heading), within(shown, budget.output()), Optional.empty());

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ public final class LateOutput {
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
         var document = document(journals, lines, total);
-        var heading = title(journals) + ", posted late: " + counted(total, "line") + " in "
-                + counted(journals.size(), "journal") + ", all in the file " + document.fileName() + ".";
+        var heading = title(journals) + ", posted late: " + Amounts.count(total, "line") + " in "
+                + Amounts.count(journals.size(), "journal") + ", all in the file " + document.fileName() + ".";
         var shown =
                 HostOutput.headAndTail(lines.stream().map(LateOutput::line).toList(), 0, HEAD, TAIL, budget.output());
         return Sheet.ofHostOutput(HostOutput.heading(heading), shown, Optional.of(document));
@@ -39,12 +40,12 @@ public final class LateOutput {
     private static String heading(HostJournal journal) {
         var about = journal.about();
         return "== " + about.mark() + ": " + Escaped.forChat(about.unit()) + " on " + about.host() + ", "
-                + counted(journal.lines().size(), "line");
+                + Amounts.count(journal.lines().size(), "line");
     }
 
     private static Document document(List<HostJournal> journals, List<String> lines, long total) {
         var text = String.join("\n", lines) + "\n";
-        var end = "# " + counted(total, "line") + " in " + counted(journals.size(), "journal")
+        var end = "# " + Amounts.count(total, "line") + " in " + Amounts.count(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
         return new Document(
                 "plan-" + journals.getFirst().about().plan() + "-late.log", Escaped.label(title(journals)), text + end);
@@ -55,9 +56,5 @@ public final class LateOutput {
         var last = journals.getLast().about();
         return "Journals of plan " + first.plan() + ", "
                 + (first.mark().equals(last.mark()) ? first.mark() : first.mark() + " to " + last.mark());
-    }
-
-    private static String counted(long number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
     }
 }

@@ -63,11 +63,6 @@ public record Line(List<Span> spans) {
         return and(new Line(List.of(new Span(Utc.clock(at), Style.TIME, at.getEpochSecond()))));
     }
 
-    /// Appends a relative time. `words` is the fallback for a chat that cannot count down.
-    Line andRelative(Instant at, String words) {
-        return and(new Line(List.of(new Span(words, Style.RELATIVE, at.getEpochSecond()))));
-    }
-
     /// Appends text, styling parts between backticks as code. The core marks commands that way.
     public Line andMarked(String text) {
         var parts = text.split("`", -1);

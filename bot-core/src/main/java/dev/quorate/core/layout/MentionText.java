@@ -10,14 +10,14 @@ public final class MentionText {
 
     public static Line approvers(Card card) {
         return Line.bold(Headline.brief(card))
-                .and(" Plan " + brief(card) + " needs " + needed(card) + ", until ")
+                .and(" Plan " + card.plan().digest().brief() + " needs " + needed(card) + ", until ")
                 .andTime(card.request().expires())
                 .and(DECIDE);
     }
 
     public static Line reminder(Card card) {
         return Line.bold(Headline.brief(card))
-                .and(" Half of the time is gone: plan " + brief(card) + " still needs " + needed(card)
+                .and(" Half of the time is gone: plan " + card.plan().digest().brief() + " still needs " + needed(card)
                         + ". It expires at ")
                 .andTime(card.request().expires())
                 .and(DECIDE);
@@ -27,9 +27,5 @@ public final class MentionText {
         var facts = new CardFacts(card);
         return facts.missing() + " from " + facts.groups() + " (not "
                 + card.request().asker() + ")";
-    }
-
-    private static String brief(Card card) {
-        return card.request().plan().digest().brief();
     }
 }

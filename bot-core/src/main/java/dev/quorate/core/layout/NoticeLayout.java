@@ -27,8 +27,7 @@ public final class NoticeLayout {
                 text("", text, budget).offering(commands);
             case Notice.AlreadyAsked(var card) ->
                 text("Asked before", notice.text(), budget)
-                        .offering(List.of(
-                                "brief " + card.request().plan().digest().brief()));
+                        .offering(List.of("brief " + card.plan().digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, budget).withTimes(times, budget.line());
             case Notice.Refused refused
             when !refused.commands().isEmpty()

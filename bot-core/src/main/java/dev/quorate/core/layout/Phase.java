@@ -124,7 +124,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         return aims;
     }
 
-    /// Returns the index of the first look after the last step that changes a member.
+    /// Returns the index of the first read-only step after the last step that changes a member.
     private static int verifiesFrom(List<StepLabel> labels) {
         var from = labels.size();
         for (var at = labels.size() - 1; at >= 0; at--) {

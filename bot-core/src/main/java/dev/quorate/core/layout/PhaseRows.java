@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
@@ -63,7 +64,7 @@ public record PhaseRows(Card card) {
     }
 
     private List<Entry> entries(Phase phase) {
-        var plan = card.request().plan();
+        var plan = card.plan();
         var entries = new ArrayList<Entry>();
         for (var number = phase.first(); number <= phase.last(); number++) {
             var label = StepLabel.of(plan, number);
@@ -80,7 +81,7 @@ public record PhaseRows(Card card) {
     private Line line(Phase phase, Entry entry, boolean withStatus) {
         var isSaid = entry.hosts().isEmpty() || phase.host().isPresent() || worksOnOneHost();
         var line = Line.of(entry.first() + (entry.last() > entry.first() ? "-" + entry.last() : "") + " "
-                + entry.words() + (isSaid ? "" : " on " + Stakes.listed(entry.hosts(), "and")));
+                + entry.words() + (isSaid ? "" : " on " + Amounts.list(entry.hosts())));
         if (entry.isFinal()) {
             line = line.and(" ").andBold("(no way back)");
         }
@@ -94,7 +95,7 @@ public record PhaseRows(Card card) {
 
     /// The title of such a plan names the host.
     private boolean worksOnOneHost() {
-        var plan = card.request().plan();
+        var plan = card.plan();
         var hosts = plan.steps().stream()
                 .filter(step -> step.risk() != Risk.READ_ONLY)
                 .flatMap(step -> step.effects().host().stream())
@@ -103,9 +104,9 @@ public record PhaseRows(Card card) {
         return hosts.size() == 1 && plan.title().contains(hosts.getFirst().value());
     }
 
-    /// Whether there is no way back from this step.
+    /// Whether there is no undo for this step.
     public boolean isFinal(int number) {
-        return Stakes.isFinal(card.request().plan().step(number));
+        return Stakes.isFinal(card.plan().step(number));
     }
 
     public Status status(int number) {
@@ -141,7 +142,7 @@ public record PhaseRows(Card card) {
         if (number > card.verified()) {
             return card.state().over() ? Status.UNFINISHED : Status.PENDING;
         }
-        var hasUndo = card.request().plan().step(number).undo() instanceof Undo.By;
+        var hasUndo = card.plan().step(number).undo() instanceof Undo.By;
         return number > card.mark().step() && hasUndo ? Status.UNDONE : Status.DONE;
     }
 }

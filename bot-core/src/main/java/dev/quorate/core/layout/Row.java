@@ -26,8 +26,4 @@ public record Row(String label, List<Line> parts) {
     Row within(int most) {
         return new Row(label, joined(Symbols.BETWEEN).within(most));
     }
-
-    public static List<Line> lines(List<Row> rows) {
-        return rows.stream().map(Row::line).toList();
-    }
 }

@@ -53,7 +53,7 @@ record Stakes(Plan plan) {
                     .filter(side -> !side.contains(host))
                     .flatMap(List::stream)
                     .toList();
-            return "Only the data of " + host + " is kept. Writes that are only on " + listed(others, "or") + " " + verb
+            return "Only the data of " + host + " is kept. Writes that are only on " + joinWithOr(others) + " " + verb
                     + " missing from the cluster.";
         }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
@@ -97,7 +97,7 @@ record Stakes(Plan plan) {
                                 .map(words -> " (" + words + ")")
                                 .orElse(""))
                 .toList();
-        return (steps.size() == 1 ? "Step " : "Steps ") + listed(steps, "and") + " cannot be undone.";
+        return Amounts.plural(steps.size(), "Step ", "Steps ") + Amounts.list(steps) + " cannot be undone.";
     }
 
     /// A later step that changes no membership only keeps the earlier ones from being undone, so its number is enough.
@@ -200,9 +200,9 @@ record Stakes(Plan plan) {
                 .distinct()
                 .sorted()
                 .toList();
-        return Optional.of(when(
-                        forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
-                + (hosts.size() > MOST_HOSTS ? "one more member" : listed(hosts, "or")) + " stops the cluster.");
+        return Optional.of(
+                when(forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
+                        + (hosts.size() > MOST_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
     }
 
     /// The plan stops those members anyway.
@@ -223,9 +223,9 @@ record Stakes(Plan plan) {
         return first == last ? "In step " + first : "From step " + first + " to " + last;
     }
 
-    static String listed(List<String> words, String last) {
+    private static String joinWithOr(List<String> words) {
         return words.size() == 1
                 ? words.getFirst()
-                : String.join(", ", words.subList(0, words.size() - 1)) + " " + last + " " + words.getLast();
+                : String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
     }
 }

@@ -13,8 +13,8 @@ import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.SpaceCheck;
 import java.util.Optional;
 
-/// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
-/// they are neither stored nor hashed.
+/// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its check,
+/// so they are neither stored nor hashed.
 ///
 /// - `host`: where the step works, if the words do not say it
 record StepLabel(String words, Part part, Optional<String> host) {
@@ -103,7 +103,7 @@ record StepLabel(String words, Part part, Optional<String> host) {
         };
     }
 
-    /// A step that only looks is named after its proof. One that is not listed here keeps its title.
+    /// A read-only step is named after its check. One that is not listed here keeps its title.
     private static StepLabel look(Plan plan, int number) {
         var step = plan.step(number);
         return switch (step.after()) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Quorum;
 import java.util.ArrayList;
@@ -43,8 +44,7 @@ public final class Symbols {
                 .map(seat -> !seat.voter() ? LEARNER : seat.healthy() ? UP : DOWN)
                 .toList();
         var learners = Collections.frequency(dots, LEARNER);
-        return members(dots, members.quorum())
-                + (learners == 0 ? "" : "; " + learners + (learners == 1 ? " learner" : " learners"));
+        return members(dots, members.quorum()) + (learners == 0 ? "" : "; " + Amounts.count(learners, "learner"));
     }
 
     static String members(Quorum quorum) {

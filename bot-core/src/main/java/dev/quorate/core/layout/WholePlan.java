@@ -16,17 +16,17 @@ public final class WholePlan {
     private WholePlan() {}
 
     public static List<Line> lines(Card card) {
-        var text = CardText.of(card.request().plan()) + "\n\n" + CardText.full(card);
+        var text = CardText.of(card.plan()) + "\n\n" + CardText.full(card);
         return Arrays.stream(text.split("\n", -1)).map(Line::of).toList();
     }
 
     public static String fileName(Card card) {
-        return "plan-" + card.request().plan().digest().brief() + ".txt";
+        return "plan-" + card.plan().digest().brief() + ".txt";
     }
 
     /// Returns the plan as a file. The same plan gives the same bytes, so that its checksum can be compared.
     public static Document document(Card card) {
-        var plan = card.request().plan();
+        var plan = card.plan();
         var digest = plan.digest();
         var text = String.join("\n", lines(card).stream().map(Line::plain).toList());
         return new Document(
@@ -49,7 +49,7 @@ public final class WholePlan {
                 parts.getLast().append('\n').append(piece);
             }
         }
-        var brief = card.request().plan().digest().brief();
+        var brief = card.plan().digest().brief();
         return IntStream.rangeClosed(1, parts.size())
                 .mapToObj(part ->
                         "All of plan " + brief + ", part " + part + " of " + parts.size() + ":" + parts.get(part - 1))
@@ -68,12 +68,6 @@ public final class WholePlan {
         }
         pieces.add(line.substring(from));
         return pieces;
-    }
-
-    public static Line heading(Card card) {
-        return Line.bold("The whole plan ")
-                .andCode(card.request().plan().digest().brief())
-                .and(": " + card.request().plan().title() + ".");
     }
 
     public static Line referenceTo(Document document) {

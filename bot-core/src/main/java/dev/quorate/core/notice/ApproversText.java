@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +36,8 @@ public final class ApproversText {
         var lines = new ArrayList<String>();
         for (var risk : Policy.RISKS) {
             var rule = policy.rule(risk);
-            lines.add("A " + risk.word() + " plan needs " + rule.approvals()
-                    + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + rule.groups()
-                    + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
+            lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
+                    + rule.groups() + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
         }
         return lines;
     }

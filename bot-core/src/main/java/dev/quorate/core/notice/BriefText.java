@@ -18,7 +18,7 @@ public final class BriefText {
     private BriefText() {}
 
     public static String of(Progress run, List<Entry> entries) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var lines = new ArrayList<String>();
         lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.word() + " - run " + run.run());
         lines.add("asked by " + run.request().asker()
@@ -47,15 +47,13 @@ public final class BriefText {
     private static String seen(Progress run, List<Entry> entries) {
         var quorum = verified(entries)
                 .map(RunEvent.Verified::quorum)
-                .orElseGet(run.request().plan().forecast()::first);
+                .orElseGet(run.plan().forecast()::first);
         return quorum.words() + ", " + Utc.clock(seenAt(run, entries));
     }
 
     /// Returns when that quorum was seen.
     public static Instant seenAt(Progress run, List<Entry> entries) {
-        return verified(entries)
-                .map(proof -> proof.evidence().at())
-                .orElseGet(run.request().plan()::observedAt);
+        return verified(entries).map(proof -> proof.evidence().at()).orElseGet(run.plan()::observedAt);
     }
 
     private static Optional<RunEvent.Verified> verified(List<Entry> entries) {
@@ -73,7 +71,7 @@ public final class BriefText {
                     "%-8s%2d %s",
                     word(run, number),
                     number,
-                    run.request().plan().step(number).title()));
+                    run.plan().step(number).title()));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
@@ -15,7 +16,7 @@ import java.util.Optional;
 
 /// What the one card of a run shows, at one moment.
 ///
-/// - `evidenceAge`: how old the look was when the plan was posted
+/// - `evidenceAge`: how old the observation was when the plan was posted
 /// - `via`: the healthy endpoint that the listed commands point at
 public record Card(
         RunId run,
@@ -59,10 +60,11 @@ public record Card(
 
     /// Returns the state as people read it.
     public String word() {
-        if (state == RunState.FAILED && mark.isBack()) {
-            return "aborted";
-        }
-        return state == RunState.DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : state.word();
+        return state.labelFor(mark, votes);
+    }
+
+    public Plan plan() {
+        return request.plan();
     }
 
     public static Card of(Progress progress, Url via) {

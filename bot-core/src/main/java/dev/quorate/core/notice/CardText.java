@@ -24,7 +24,7 @@ public final class CardText {
 
     /// Every command and every file, step by step.
     public static String full(Card card) {
-        var plan = card.request().plan();
+        var plan = card.plan();
         var lines = new StringJoiner("\n");
         for (var number = 1; number <= plan.steps().size(); number++) {
             var step = plan.step(number);

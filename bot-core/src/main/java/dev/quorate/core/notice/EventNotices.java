@@ -114,7 +114,7 @@ public final class EventNotices {
 
     private static boolean isSaving(Progress now) {
         return now.phase() == Progress.Phase.INTENDED
-                && now.request().plan().step(now.mark().step()).effects().pace() == Effects.Pace.DOWNLOADS_DATA;
+                && now.plan().step(now.mark().step()).effects().pace() == Effects.Pace.DOWNLOADS_DATA;
     }
 
     /// Before the first change, one person's command may not be enough to continue.
@@ -142,15 +142,15 @@ public final class EventNotices {
             return Optional.empty();
         }
         return Optional.of("checkpoint " + sealed.text() + " of the record: run " + now.run() + " on "
-                + now.request().plan().ask().cluster() + " " + now.word() + ", its event " + now.sequence());
+                + now.plan().ask().cluster() + " " + now.word() + ", its event " + now.sequence());
     }
 
     private static List<Notice> verified(Progress now, RunEvent.Verified event) {
         var text = (event.already() ? "already done: " : "") + event.proof() + " ("
                 + event.evidence().line() + ")";
         var line = step(now, event.mark(), Notice.StepState.VERIFIED, text);
-        var quiet = !event.mark().isBack()
-                && !now.request().plan().step(event.mark().step()).changes();
+        var quiet =
+                !event.mark().isBack() && !now.plan().step(event.mark().step()).changes();
         return quiet
                 ? List.of(line)
                 : List.of(line, new Notice.HealthSeen(now.run().value(), everybody(event), health(event)));
@@ -191,12 +191,7 @@ public final class EventNotices {
 
     private static Notice.HostLines hostLines(Progress now, RunEvent.Heard output) {
         return new Notice.HostLines(
-                now.run(),
-                digest(now),
-                output.mark(),
-                output.host(),
-                unit(now.request().plan()),
-                output.lines());
+                now.run(), digest(now), output.mark(), output.host(), unit(now.plan()), output.lines());
     }
 
     private static Notice vote(Progress now, Vote vote) {
@@ -227,7 +222,7 @@ public final class EventNotices {
     }
 
     private static String title(Progress now, Mark mark) {
-        var step = now.request().plan().step(mark.step());
+        var step = now.plan().step(mark.step());
         return mark.isBack() ? step.undo().words() : step.title();
     }
 
@@ -260,7 +255,7 @@ public final class EventNotices {
 
     /// One line for `status`.
     public static String line(Progress now) {
-        var plan = now.request().plan();
+        var plan = now.plan();
         return now.digest().brief() + "  " + now.run() + "  " + now.word() + "  " + plan.title()
                 + "  asked by " + now.request().asker()
                 + (now.state() == RunState.WAITING

@@ -31,7 +31,7 @@ public final class HaltedRunText {
         }
         var next = progress.mark().step() <= progress.steps() && progress.mark().step() >= 1
                 ? " Next is " + progress.mark() + ": "
-                        + progress.request().plan().step(progress.mark().step()).title() + "."
+                        + progress.plan().step(progress.mark().step()).title() + "."
                 : "";
         return done(progress) + passed(progress) + next;
     }
@@ -55,7 +55,7 @@ public final class HaltedRunText {
     }
 
     private static String titles(Progress progress, IntStream steps) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         return steps.mapToObj(
                         number -> "step " + number + " (" + plan.step(number).title() + ")")
                 .collect(Collectors.joining(", "));
@@ -84,9 +84,8 @@ public final class HaltedRunText {
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
     public static String ofFirstAbort(Progress progress) {
-        if (progress.request().plan().isPastRepair(progress.mark().step())) {
-            return progress.request()
-                            .plan()
+        if (progress.plan().isPastRepair(progress.mark().step())) {
+            return progress.plan()
                             .actions(Action.StartDependents.class)
                             .findAny()
                             .isPresent()
@@ -94,7 +93,7 @@ public final class HaltedRunText {
                     : " `abort` ends the run and leaves everything as it is.";
         }
         for (var number = progress.mark().isBack() ? 0 : progress.backFrom(); number > 0; number--) {
-            switch (progress.request().plan().step(number).undo()) {
+            switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
                     return " `abort` will " + by.words() + "." + extent(progress, number);
                 }
@@ -107,9 +106,9 @@ public final class HaltedRunText {
         return "";
     }
 
-    /// Says how far the way back goes after its first step. It ends at the first step that has no undo.
+    /// Says how far the rollback goes after its first step. It ends at the first step that has no undo.
     private static String extent(Progress progress, int first) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         var stays = IntStream.range(1, first).filter(progress::stays).max();
         var last = IntStream.range(stays.orElse(0) + 1, first)
                 .filter(number -> plan.step(number).undo() instanceof Undo.By)
@@ -124,7 +123,7 @@ public final class HaltedRunText {
 
     /// Returns what is left to do after an abort, in sentences with a leading space each.
     public static String leftAfterAbort(Progress progress) {
-        if (progress.request().plan().isLastComparison(progress.mark().step())) {
+        if (progress.plan().isLastComparison(progress.mark().step())) {
             return " Ask `health` to compare the data again.";
         }
         return StoppedHostsText.ofKubelets(progress)
@@ -144,14 +143,14 @@ public final class HaltedRunText {
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
     public static String afterAbort(Progress progress) {
-        if (progress.request().plan().isLastComparison(progress.mark().step())) {
+        if (progress.plan().isLastComparison(progress.mark().step())) {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
         }
-        if (progress.request().plan().isPastRepair(progress.mark().step())) {
+        if (progress.plan().isPastRepair(progress.mark().step())) {
             return "All changes to the cluster are done and stay.";
         }
-        if (PausesText.appliesTo(progress.request().plan()) && progress.touched()) {
+        if (PausesText.appliesTo(progress.plan()) && progress.touched()) {
             return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
                     + " has finished it.";
         }
@@ -175,7 +174,7 @@ public final class HaltedRunText {
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
     private static String startedForGood(Progress progress) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         return plan.steps().stream()
                 .limit(plan.makesItAnew() ? 0 : progress.verified())
                 .filter(step -> step.risk() == Risk.DISASTER && step.undo() instanceof Undo.NotNeeded)
@@ -185,7 +184,7 @@ public final class HaltedRunText {
     }
 
     private static String renewedForGood(Progress progress) {
-        return progress.request().plan().steps().stream()
+        return progress.plan().steps().stream()
                 .limit(progress.verified())
                 .filter(step -> step.undo() instanceof Undo.NotNeeded)
                 .flatMap(step -> step.action().as(Action.InstallCertificates.class).stream())
@@ -194,7 +193,7 @@ public final class HaltedRunText {
     }
 
     private static List<Integer> kept(Progress progress) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         return IntStream.concat(
                         IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), left(progress))
                 .filter(number -> !(plan.step(number).undo() instanceof Undo.NotNeeded))
@@ -243,10 +242,8 @@ public final class HaltedRunText {
         return passed.isEmpty()
                 ? ""
                 : " Step " + passed.getFirst() + " cannot be undone: "
-                        + ((Undo.Impossible) progress.request()
-                                        .plan()
-                                        .step(passed.getFirst())
-                                        .undo())
+                        + ((Undo.Impossible)
+                                        progress.plan().step(passed.getFirst()).undo())
                                 .why() + ".";
     }
 

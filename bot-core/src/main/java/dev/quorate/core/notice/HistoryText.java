@@ -36,7 +36,7 @@ public final class HistoryText {
                 + (all > newest.size() ? " (" + newest.size() + " of " + all + "):" : ":")));
         for (var run : newest) {
             lines.add(Utc.day(run.request().posted()) + "  " + run.digest().brief() + "  " + run.word() + "  "
-                    + run.request().plan().title());
+                    + run.plan().title());
             lines.add("  asked by " + run.request().asker() + votes(run));
         }
         lines.add("For more about the newest, say `brief "
@@ -45,8 +45,7 @@ public final class HistoryText {
     }
 
     static String votes(Progress run) {
-        var approvers = run.votes().stream()
-                .filter(Vote.Yes.class::isInstance)
+        var approvers = Vote.approvals(run.votes()).stream()
                 .map(Vote::speaker)
                 .distinct()
                 .toList();

@@ -21,7 +21,7 @@ public final class LogQuote {
 
     private LogQuote() {}
 
-    /// Quotes from what the run has heard during this step, as a sentence with a leading space.
+    /// Quotes from the journal lines that the run has received during this step, as a sentence with a leading space.
     public static Optional<String> heard(List<Entry> entries, Mark mark) {
         var heard = entries.stream()
                 .map(Entry::event)

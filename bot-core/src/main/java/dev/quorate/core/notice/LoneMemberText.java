@@ -11,10 +11,12 @@ final class LoneMemberText {
 
     /// Whether the run has started a member alone, or has tried to.
     static boolean wasStarted(Progress progress) {
-        return step(progress).isPresent();
+        return IntStream.rangeClosed(1, progress.begun())
+                .anyMatch(number -> loneStart(progress, number).isPresent());
     }
 
-    /// Returns sentences with a leading space each, or an empty string unless the way back has ended at the lone start.
+    /// Returns sentences with a leading space each, or an empty string unless the rollback has ended at the lone
+    /// start.
     static String of(Progress progress) {
         var number = progress.mark().step();
         if (number < 1 || !progress.stays(number) || loneStart(progress, number).isEmpty()) {
@@ -29,14 +31,7 @@ final class LoneMemberText {
                 : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }
 
-    private static Optional<Integer> step(Progress progress) {
-        return IntStream.rangeClosed(1, progress.begun())
-                .filter(number -> loneStart(progress, number).isPresent())
-                .boxed()
-                .findFirst();
-    }
-
     private static Optional<Action.StartAlone> loneStart(Progress progress, int number) {
-        return progress.request().plan().step(number).action().as(Action.StartAlone.class);
+        return progress.plan().step(number).action().as(Action.StartAlone.class);
     }
 }

@@ -30,8 +30,7 @@ public sealed interface Notice {
     record CardShown(Card card) implements Notice {
         @Override
         public String text() {
-            return "plan " + card.request().plan().digest().brief() + " is " + card.word() + ": "
-                    + CardText.of(card.request().plan());
+            return "plan " + card.plan().digest().brief() + " is " + card.word() + ": " + CardText.of(card.plan());
         }
     }
 
@@ -40,11 +39,11 @@ public sealed interface Notice {
     record PlanPreviewed(Card card) implements Notice {
         @Override
         public String text() {
-            return CardText.of(card.request().plan()) + "\n" + CardText.full(card);
+            return CardText.of(card.plan()) + "\n" + CardText.full(card);
         }
     }
 
-    /// The refusal of a request or command. `findings` are those of the look that it was made from.
+    /// The refusal of a request or command. `findings` are those of the observation that it was made from.
     record Refused(Refusal refusal, Audience audience, List<Finding> findings) implements Notice {
         public Refused {
             findings = List.copyOf(findings);

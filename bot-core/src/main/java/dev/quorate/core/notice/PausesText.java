@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What the defragmentations of a run have freed, and how long they took beside what the card had foretold.
+/// What the defragmentations of a run have freed, and how long they took compared with the card's estimate.
 final class PausesText {
     private PausesText() {}
 
@@ -41,7 +41,7 @@ final class PausesText {
         return text.toString();
     }
 
-    /// Without etcd's answer, only the look that found the member back tells when the pause was over.
+    /// Without etcd's answer, only the observation that found the member back tells when the pause was over.
     private static String pause(
             Action.Defragment one, Optional<Instant> begun, Optional<Instant> confirmed, Instant proven) {
         return begun.map(from -> " and paused " + (confirmed.isPresent() ? "" : "at most ")

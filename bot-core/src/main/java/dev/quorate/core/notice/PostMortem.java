@@ -25,12 +25,7 @@ public record PostMortem(Progress run) {
         facts.put(
                 "Asked by",
                 run.request().asker()
-                        + run.request()
-                                .plan()
-                                .ask()
-                                .reason()
-                                .map(" because "::concat)
-                                .orElse(""));
+                        + run.plan().ask().reason().map(" because "::concat).orElse(""));
         facts.put("Approved by", approvers());
         facts.put("Before", before());
         facts.put("Result", result());
@@ -40,15 +35,12 @@ public record PostMortem(Progress run) {
     }
 
     public String approvers() {
-        var names = run.votes().stream()
-                .filter(Vote.Yes.class::isInstance)
-                .map(Vote::speaker)
-                .collect(Collectors.joining(", "));
+        var names = Vote.approvals(run.votes()).stream().map(Vote::speaker).collect(Collectors.joining(", "));
         return names.isEmpty() ? "nobody" : names;
     }
 
     private String before() {
-        var start = run.request().plan().start();
+        var start = run.plan().start();
         var down = start.seats().stream()
                 .filter(seat -> !seat.healthy())
                 .map(seat -> seat.peerUrl().host())
@@ -57,22 +49,21 @@ public record PostMortem(Progress run) {
     }
 
     private String result() {
-        var result = run.state() == RunState.DONE
-                        && !PausesText.appliesTo(run.request().plan())
+        var result = run.state() == RunState.DONE && !PausesText.appliesTo(run.plan())
                 ? run.quorum().words() + "."
                 : parts().getFirst();
         return (result.isEmpty() ? run.word() : result) + snapshots();
     }
 
     private String snapshots() {
-        return run.request().plan().steps().stream()
+        return run.plan().steps().stream()
                 .limit(run.verified())
                 .flatMap(step -> step.action().as(Action.SaveSnapshot.class).stream())
                 .map(saved -> " Snapshot: " + saved.fileName() + ".")
                 .collect(Collectors.joining());
     }
 
-    /// The last words on record, parted into what happened and what is left to do, if they say that.
+    /// The last status on record, split into what happened and what is left to do, if they say that.
     private List<String> parts() {
         return run.state().over() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.lastInOneLine());
     }

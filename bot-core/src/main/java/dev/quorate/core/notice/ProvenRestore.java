@@ -30,7 +30,7 @@ public record ProvenRestore(ClusterState seen) {
                         .orElse("never"));
     }
 
-    /// A fresh drill of old data must not pass for fresh data.
+    /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.
     private String when(Snapshot restored) {
         var drilled = restored.proof().orElseThrow().at();
         if (restored.isOfAnotherTool()) {

@@ -14,7 +14,7 @@ public final class RecheckText {
     private RecheckText() {}
 
     public static String of(Progress run, ClusterState seen, Instant now) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var strange = Drift.of(run, seen.fingerprint());
         var age = Duration.between(plan.observedAt(), now);
         var evidence =

@@ -24,7 +24,7 @@ public final class SetAsideText {
 
     private SetAsideText() {}
 
-    /// The note for the record, from a look at the stopped member right before its data is renamed.
+    /// The note for the record, from an observation of the stopped member right before its data is renamed.
     public static Optional<String> note(ClusterState seen, Address host) {
         return seen.facts(host)
                 .flatMap(HostView.Facts::data)

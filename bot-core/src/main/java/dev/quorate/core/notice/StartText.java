@@ -29,7 +29,7 @@ public final class StartText {
         return text.substring(0, text.length() - 1);
     }
 
-    /// The proof of an undo that has left etcd stopped, as a clause.
+    /// The result of an undo that has left etcd stopped, as a clause.
     public static String skipped(Address host) {
         return "etcd stays stopped on " + host + ", because I cannot start it safely";
     }

@@ -36,7 +36,7 @@ final class StoppedHostsText {
 
     private StoppedHostsText(Progress progress) {
         this.progress = progress;
-        this.plan = progress.request().plan();
+        this.plan = progress.plan();
         plan.focus().stream()
                 .map(HostFocus::address)
                 .filter(plan.fingerprint()::hasLogOn)

@@ -25,6 +25,7 @@ public final class Summary {
     private Summary() {}
 
     public static String done(Progress progress, List<Entry> entries, Instant now) {
+        var plan = progress.plan();
         var verified = entries.stream()
                 .map(Entry::event)
                 .filter(RunEvent.Verified.class::isInstance)
@@ -34,17 +35,17 @@ public final class Summary {
                 ? ""
                 : " Now " + verified.getLast().quorum().words() + ".";
         return Sentences.lines(
-                progress.request().plan().title() + ", in "
+                plan.title() + ", in "
                         + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
-                        + PausesText.of(progress.request().plan(), entries) + quorum,
-                SetAsideText.of(progress.request().plan(), entries)
-                        + SetAsideText.stranded(progress.request().plan())
-                        + certificates(progress.request().plan(), verified)
+                        + PausesText.of(plan, entries) + quorum,
+                SetAsideText.of(plan, entries)
+                        + SetAsideText.stranded(plan)
+                        + certificates(plan, verified)
                         + full(verified)
-                        + afterwards(progress.request().plan())
-                        + endpoints(progress.request().plan())
-                        + upgrade(progress.request().plan())
-                        + (progress.request().plan().onlyClears()
+                        + afterwards(plan)
+                        + endpoints(plan)
+                        + upgrade(plan)
+                        + (plan.onlyClears()
                                 ? " For the plan that you asked for, say `ask again "
                                         + progress.digest().brief() + "`."
                                 : ""));

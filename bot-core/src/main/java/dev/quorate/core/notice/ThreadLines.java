@@ -82,7 +82,7 @@ public final class ThreadLines {
     }
 
     private static List<Notice> verified(Mark mark, Progress before, Progress now) {
-        var step = now.request().plan().step(mark.step());
+        var step = now.plan().step(mark.step());
         var forGood = step.pointOfNoReturn() && !mark.isBack();
         return forGood || !words(before.quorum()).equals(words(now.quorum()))
                 ? List.of(new Notice.StepChanged(
@@ -118,8 +118,8 @@ public final class ThreadLines {
         var end = new PostMortem(now);
         var facts = end.facts();
         return Sentences.lines(
-                now.word() + ": " + now.request().plan().title() + ", in " + end.took() + ". Approved by "
-                        + end.approvers() + ". Asked by " + Sentences.ended(facts.getOrDefault("Asked by", "")),
+                now.word() + ": " + now.plan().title() + ", in " + end.took() + ". Approved by " + end.approvers()
+                        + ". Asked by " + Sentences.ended(facts.getOrDefault("Asked by", "")),
                 "Before: " + facts.get("Before") + ".",
                 "Result: " + facts.get("Result"),
                 end.next().orElse(""));

@@ -2,7 +2,7 @@ package dev.quorate.core.picture;
 
 /// The state of a member at one moment. Each has its own description, label and paint.
 enum Cell {
-    /// A voter that is proven healthy.
+    /// A voter that is known to be healthy.
     HEALTHY("healthy voter", "up", Paint.GOOD),
     DOWN("down voter", "down", Paint.BAD),
     LEARNER("healthy learner, no vote", "learner", Paint.STRIPED),

@@ -136,7 +136,7 @@ public final class QuorumPicture {
         }
     }
 
-    /// A step lasts from the proof of the one before to its own.
+    /// A step lasts from the verification of the one before to its own.
     private Lane phases() {
         var phases = Phase.of(story.plan());
         var stretches = new ArrayList<Stretch>();
@@ -176,7 +176,7 @@ public final class QuorumPicture {
         Stretch of(int from, int to, Moment moment);
     }
 
-    /// What a look saw holds until the next look.
+    /// An observed state holds until the next observation.
     private Lane lane(String name, Painter painter) {
         return Lane.of(
                 name,

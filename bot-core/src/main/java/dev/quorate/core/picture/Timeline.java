@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The looks that a run took, from its approval to its end.
+/// The observations of a run, from its approval to its end.
 ///
 /// - `rows`: the host and port of everything that was ever a member
 record Timeline(Progress progress, List<Moment> moments, List<String> rows) {
@@ -20,7 +20,7 @@ record Timeline(Progress progress, List<Moment> moments, List<String> rows) {
 
     static Timeline of(List<Entry> entries) {
         var progress = Progress.of(entries);
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         var began = progress.permitted().equals(Instant.EPOCH) ? plan.observedAt() : progress.permitted();
         var moments = new ArrayList<Moment>();
         moments.add(new Moment(0, began, plan.fingerprint(), Moment.counted(plan.fingerprint())));
@@ -38,7 +38,7 @@ record Timeline(Progress progress, List<Moment> moments, List<String> rows) {
     }
 
     Plan plan() {
-        return progress.request().plan();
+        return progress.plan();
     }
 
     List<Column> columns() {

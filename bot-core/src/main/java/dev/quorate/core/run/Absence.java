@@ -40,7 +40,7 @@ public final class Absence {
                         .anyMatch(start -> member.hasPeerUrl(start.peerUrl()));
     }
 
-    /// A snapshot proves none: the plan may have stopped the cluster since.
+    /// A saved snapshot does not show that there is a quorum: the plan may have stopped the cluster since.
     private static boolean hadQuorum(Progress run) {
         return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
                 || proven(run)
@@ -50,6 +50,6 @@ public final class Absence {
     }
 
     private static Stream<Step> proven(Progress run) {
-        return run.request().plan().steps().stream().limit(run.verified());
+        return run.plan().steps().stream().limit(run.verified());
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.core.run;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A position in the whole record, with the hash over all events up to it, in order. Anyone who keeps a copy elsewhere
-/// can later tell whether earlier events were changed.
+/// A position in the audit record, with the hash over all events up to it, in order. Anyone who keeps a copy
+/// elsewhere can later tell whether earlier events were changed.
 ///
 /// - `position`: how many events; 0 for an empty record
 /// - `head`: SHA-256 in 64 hex digits, or a prefix that somebody wrote down; empty at 0

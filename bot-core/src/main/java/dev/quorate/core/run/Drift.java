@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the changes between two looks that none of our steps explains. Such a change stops a run, because the plan
-/// was approved for a different state. These changes are explained:
+/// Finds the changes between two observations that none of our steps explains. Such a change stops a run, because
+/// the plan was approved for a different state. These changes are explained:
 ///
 /// - facts about a host that a step has touched, except its machine id
 /// - a new boot id, once `Reboot` has put back what the boot took, and an etcd that the boot has started
@@ -39,7 +39,7 @@ public final class Drift {
     /// Returns the differences that currently block this run's next step. The second half of a restart gives back what
     /// the first has taken, as an undo does.
     public static List<Fingerprint.Difference> of(Progress run, Fingerprint now) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         return run.mark().isBack() || plan.bringsBack(run.mark().step())
                 ? blockingUndo(plan, run.begun(), run.baseline(), now)
                 : unexplained(plan, run.begun(), run.baseline(), now).stream()
@@ -60,8 +60,7 @@ public final class Drift {
 
     /// Whether a member that this run has removed is in the member list again. The cluster has then lost data.
     public static boolean hasRemovedMemberBack(Progress run, List<Fingerprint.Difference> differences) {
-        return differences.stream()
-                .anyMatch(one -> isListedAgain(run.request().plan(), run.begun(), run.baseline(), one));
+        return differences.stream().anyMatch(one -> isListedAgain(run.plan(), run.begun(), run.baseline(), one));
     }
 
     /// Whether all that differs is that a cluster without quorum has one again, and which members run for that.
@@ -94,7 +93,7 @@ public final class Drift {
     }
 
     /// `begun` is the last step that may have acted, 0 for none. The id of a member
-    /// that the plan added is found in either look by its peer URL.
+    /// that the plan added is found in either observation by its peer URL.
     public static List<Fingerprint.Difference> unexplained(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var differences = baseline.differences(now);
@@ -153,9 +152,9 @@ public final class Drift {
         return machine.equals(Fingerprint.NOT_REACHED);
     }
 
-    /// Returns the next baseline after this look has verified a step: this look, but with the old facts where the new
-    /// ones are unexplained. A change during a step thus stops the run before its next step, unless it is gone by
-    /// then.
+    /// Returns the next baseline after a step was verified: the new fingerprint, but with the old facts where the
+    /// new ones are unexplained. A change during a step thus stops the run before its next step, unless it is gone
+    /// by then.
     static Fingerprint accepted(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var facts = new TreeMap<>(now.facts());
         unexplained(plan, begun, baseline, now).forEach(strange -> {
@@ -194,7 +193,7 @@ public final class Drift {
                                 && difference.key().endsWith("/" + kind));
     }
 
-    /// A rival of etcd's manifest matters only if it appears, on a host that the plan works on.
+    /// A second manifest of etcd matters only if it appears, on a host that the plan works on.
     private static boolean isHarmlessManifest(Plan plan, Fingerprint.Difference difference) {
         return difference.kind().equals("manifest")
                 && (difference.is().isEmpty()

@@ -3,13 +3,13 @@ package dev.quorate.core.run;
 /// What the runner does next. A pure function of the progress: after a crash the same events give the same
 /// answer.
 public sealed interface Next {
-    /// Look, check, journal the intention, act, journal the outcome.
+    /// Observe, check, record the intention, act, record the outcome.
     record Begin(Mark mark) implements Next {}
 
-    /// The action succeeded; wait for the proof.
+    /// The action succeeded; wait until its check holds.
     record Prove(Mark mark) implements Next {}
 
-    /// The action may have taken effect. Find out by looking, never by repeating it.
+    /// The action may have taken effect. Find out by observing, never by repeating it.
     record FindOut(Mark mark) implements Next {}
 
     /// Somebody asked for a stop, and no step is half done.
@@ -21,7 +21,7 @@ public sealed interface Next {
     /// The step failed: ask a person what to do.
     record Ask(Mark mark) implements Next {}
 
-    /// All steps are proven.
+    /// All steps are verified.
     record Finish() implements Next {}
 
     /// Every step that can be undone was undone, or is to be left as it is.
@@ -57,6 +57,6 @@ public sealed interface Next {
 
     private static boolean isEndOfWayBack(Progress progress) {
         var step = progress.mark().step();
-        return step < 1 || progress.request().plan().isPastRepair(step) || progress.stays(step);
+        return step < 1 || progress.plan().isPastRepair(step) || progress.stays(step);
     }
 }

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 /// - `place`: where it was asked for; `mirrors`: where else it is shown, at most one in each other chat
 /// - `votes`: the counted votes; `support`: who currently supports the run
 /// - `mark`, `phase`: the step that is next or under way, and what is known about it
-/// - `verified`: the steps proven so far, going forward; `begun`: the last step that was ever intended
-/// - `baseline`: the last accepted look, which the next look is compared with
+/// - `verified`: the steps verified so far, going forward; `begun`: the last step that was ever intended
+/// - `baseline`: the last accepted observation, which the next observation is compared with
 /// - `deferrals`: how many times in a row the step at `mark` was deferred
-/// - `misses`: how many times in a row it was tried and proven not to have happened
+/// - `misses`: how many times in a row it was tried and found not to have happened
 /// - `left`: steps that could not be undone and that a person chose to leave
 /// - `last`: the latest status sentence; `choices`: the commands that a person may give
-/// - `quorum`: as seen by the last proof, or by the plan before the first proof
+/// - `quorum`: as seen by the last verification, or by the plan before the first one
 /// - `permitted`: when the last vote came in; Instant.EPOCH until then
 public record Progress(
         RunId run,
@@ -66,7 +66,7 @@ public record Progress(
         UNKNOWN,
         /// Refused, or the check before it did not hold.
         FAILED,
-        /// The action reported success, but its proof did not come in time.
+        /// The action reported success, but it was not verified in time.
         ACTED_IN_VAIN,
         /// The undo could not continue, and a person chose to leave this step and all before it.
         GIVEN_UP;
@@ -110,11 +110,16 @@ public record Progress(
         return places().stream().filter(one -> one.chat().equals(chat)).findFirst();
     }
 
+    /// The plan that this run carries out.
+    public Plan plan() {
+        return request.plan();
+    }
+
     /// Returns the account ids of the asker and the approvers in this chat.
     public List<String> peopleIn(String chat) {
         return Stream.concat(
                         request.origin().accounts().stream(),
-                        votes.stream().filter(Vote.Yes.class::isInstance).map(Vote::account))
+                        Vote.approvals(votes).stream().map(Vote::account))
                 .filter(account -> account.startsWith(chat + ":"))
                 .map(account -> account.substring(chat.length() + 1))
                 .distinct()
@@ -123,10 +128,7 @@ public record Progress(
 
     /// Returns the state as people read it.
     public String word() {
-        if (state == RunState.FAILED && mark.isBack()) {
-            return "aborted";
-        }
-        return state == RunState.DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : state.word();
+        return state.labelFor(mark, votes);
     }
 
     public String lastInOneLine() {
@@ -137,7 +139,7 @@ public record Progress(
         return request.plan().steps().size();
     }
 
-    /// How many steps, from the first on, are proven and not taken back.
+    /// How many steps, from the first on, are verified and not undone.
     public int standing() {
         return mark.isBack() ? Math.min(verified, mark.step()) : verified;
     }
@@ -151,7 +153,7 @@ public record Progress(
                 : mark.step() - 1;
     }
 
-    /// Whether the way back ends at this step, so that it and all before it stay.
+    /// Whether the rollback ends at this step, so that it and all before it stay.
     public boolean stays(int step) {
         return request.plan().step(step).pointOfNoReturn() || (verified >= step && isKeptLoneStart(step));
     }
@@ -161,13 +163,13 @@ public record Progress(
     }
 
     /// A member that may have served alone is never rolled back. The undo of the next step restarts it with its usual
-    /// settings instead. Plans of earlier releases have neither this proof nor that undo.
+    /// settings instead. Plans of earlier releases have neither this check nor that undo.
     private boolean isKeptLoneStart(int step) {
         return request.plan().step(step).after() instanceof RecoveryCheck.MayServe;
     }
 
-    /// Whether all changes are done and proven, and only the data comparison is left. Removing the member that joined
-    /// would not repair another member's data.
+    /// Whether all changes are done and verified, and only the data comparison is left. Removing the member that
+    /// joined would not repair another member's data.
     private boolean isBeyondTakingBack() {
         return request.plan().isPastRepair(mark.step());
     }
@@ -176,7 +178,7 @@ public record Progress(
         return begun >= mark.step() && request.plan().step(mark.step()).undo() instanceof Undo.By;
     }
 
-    /// Returns the hosts on which a proven step has started etcd, each with that step. A host whose start or stop
+    /// Returns the hosts on which a verified step has started etcd, each with that step. A host whose start or stop
     /// is under way is left out. The undo of a restore stops every member, so it has none.
     public SortedMap<Address, Integer> started() {
         var started = new TreeMap<Address, Integer>();

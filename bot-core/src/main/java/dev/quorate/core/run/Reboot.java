@@ -115,7 +115,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
 
     /// Like `before`, for the step at the mark. A start that has failed may also have left files, but no log.
     public static Verdict beforeNext(Progress run, ClusterState seen) {
-        var step = run.request().plan().step(run.mark().step());
+        var step = run.plan().step(run.mark().step());
         return step.action().effects().starts().isPresent()
                         && step.before() instanceof HostCheck.NoData(var host, _)
                         && run.begun() == run.mark().step()
@@ -128,7 +128,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     private static boolean hasJoined(Progress run, Address host, ClusterState seen) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var list = (seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline()).facts();
         var added = plan.steps().subList(0, run.begun()).stream()
                 .flatMap(step -> step.action().adds().stream())
@@ -247,7 +247,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                 aside.suffix() + "-boot-" + bootId().substring(0, Math.min(8, bootId().length())));
     }
 
-    /// Returns the last step that is done. A rename counts even if the boot came before its proof.
+    /// Returns the last step that is done. A rename counts even if the boot came before its verification.
     private int done() {
         var next = run.mark().step();
         return next <= run.begun()
@@ -306,6 +306,6 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     private Plan plan() {
-        return run.request().plan();
+        return run.plan();
     }
 }

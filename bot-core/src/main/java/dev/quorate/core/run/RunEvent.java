@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Refusal;
 import java.time.Duration;
 import java.util.List;
 
-/// An event of one request and its run. The ordered journal of these events is the state; nothing else is kept.
+/// An event of one request and its run. These events, in order, are the state; nothing else is kept.
 public sealed interface RunEvent {
     /// A plan was posted and waits for votes. `place` is where it was asked for. `mirrors` show it too, at most
     /// one in each other chat. They are fixed here, so that no restart or change of the configuration moves a
@@ -58,18 +58,18 @@ public sealed interface RunEvent {
     /// A definite "not now": nothing was changed, it is tried again after `pause`.
     record Deferred(Mark mark, String why, Duration pause) implements RunEvent {}
 
-    /// The action's outcome is unknown; the engine keeps looking until it is known.
+    /// The action's outcome is unknown; the engine keeps observing until it is known.
     record Unknown(Mark mark, String why) implements RunEvent {}
 
-    /// A look showed that the intended action has not happened and will not. The step may be started again.
+    /// An observation showed that the intended action has not happened and will not. The step may be started again.
     record NotDone(Mark mark, String proof) implements RunEvent {}
 
-    /// The step is proven. `seen` is the state that the next step starts from; `already` when nothing had to
+    /// The step is verified. `seen` is the state that the next step starts from; `already` when nothing had to
     /// be done.
     record Verified(Mark mark, String proof, Evidence evidence, Fingerprint seen, Quorum quorum, boolean already)
             implements RunEvent {}
 
-    /// A definite refusal, or a proof that did not come in time. `acted` tells whether the action had reported
+    /// A definite refusal, or a check that did not hold in time. `acted` tells whether the action had reported
     /// success.
     record Failed(Mark mark, String why, boolean acted) implements RunEvent {}
 

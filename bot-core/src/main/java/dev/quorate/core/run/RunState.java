@@ -1,6 +1,8 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.approval.Vote;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /// The state of a run, as shown in cards, records and `--json`.
@@ -35,6 +37,14 @@ public enum RunState {
 
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// Like `word`, and tells an aborted run from a failed one, and a withdrawn plan from a denied one.
+    public String labelFor(Mark mark, List<Vote> votes) {
+        if (this == FAILED && mark.isBack()) {
+            return "aborted";
+        }
+        return this == DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : word();
     }
 
     public static RunState of(String word) {

@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The plan of `free space` for one look.
+/// The plan of `free space` for one observation.
 final class Freeing {
-    /// With less room than the rest, the alarm is back at once.
+    /// A database that still fills this much of its quota raises the alarm again at once.
     private static final int FULL_PERCENT = 97;
 
     private final PlanContext now;
@@ -82,7 +82,7 @@ final class Freeing {
                 .orElse(one.usedBytes());
     }
 
-    /// Nobody should give up the history for a plan that cannot end the alarm.
+    /// Refuses if live keys alone fill the quota: a compaction would drop the history and not end the alarm.
     private Optional<Refusal> liveDataFills() {
         return usage.filter(_ -> health.isFull())
                 .flatMap(read -> voters.stream()

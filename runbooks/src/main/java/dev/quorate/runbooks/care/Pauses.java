@@ -170,7 +170,7 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         };
     }
 
-    /// While writes are refused, the risk is the smaller harm.
+    /// Refuses a release that can damage its data in a defragmentation, unless writes are refused already.
     private Optional<Refusal> release(Pause one, Refusals refusals) {
         var row = VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS;
         var version = one.of().version();
@@ -230,7 +230,8 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
         if (!unseen.isEmpty()) {
             var most = all.stream().mapToLong(Pause::bytes).max().orElseThrow();
             remarks.add("WARNING: I cannot see the data disk of " + String.join(", ", unseen) + ". Check that "
-                    + (unseen.size() == 1 ? "it" : "each") + " has " + Amounts.bytes(MemberDatabase.diskNeededFor(most))
+                    + Amounts.plural(unseen.size(), "it", "each") + " has "
+                    + Amounts.bytes(MemberDatabase.diskNeededFor(most))
                     + " free.");
         }
         for (var row : VersionEffect.values()) {

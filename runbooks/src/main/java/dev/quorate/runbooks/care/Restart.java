@@ -38,7 +38,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
         return VersionStep.of(now.seen(), member, place.address());
     }
 
-    /// Returns why this member must not be stopped: "will it come back?"
+    /// Returns why this member must not be stopped: it might not start again.
     Optional<Refusal> refusal(Refusals refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return new SimplerRemedies(refusals, now.seen())
@@ -49,7 +49,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                 .or(() -> guards.logOf(member.id(), now.health().id()));
     }
 
-    /// Refuses because another member is down. Where its cause is known, its cure takes the place of `instead`.
+    /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
     static Refusal whileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
         return Findings.in(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
@@ -60,7 +60,7 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
                 .orElseGet(() -> refusals.no(why, otherwise));
     }
 
-    /// What "will it come back?" could not find out.
+    /// Describes what the preflight check of the next start could not find out.
     List<String> doubts() {
         var at = place.address();
         var doubts = new ArrayList<>(now.seen()

@@ -70,7 +70,7 @@ public final class RestartMembers extends BuiltInRunbook {
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(order)));
     }
 
-    /// Takes up one member after the other; `ready` are those that will come back.
+    /// Checks one member after the other; `ready` are those that have passed.
     private static Planned planFor(PlanContext now, List<Member> order, List<Restart> ready, Refusals refusals) {
         if (ready.size() == order.size()) {
             var upgrade = new Upgrade(now, ready);

@@ -139,7 +139,7 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
                         + ".");
     }
 
-    /// The row about the v2 API is an obstacle where it applies, and says nothing elsewhere.
+    /// Leaves out the effect about v2 writes: where it applies, the plan is refused.
     private static List<String> traps(VersionStep step) {
         var line = VersionStep.line(step.to());
         var traps = new ArrayList<String>();

@@ -248,13 +248,14 @@ record HostRepair(
                 StartRequest.toRejoin(at(), cluster, members.quorum().voters()), seen);
     }
 
-    /// An undo leaves etcd stopped, because its data has not been compared.
+    /// Stops and masks the unit. An undo leaves etcd stopped, because its data has not been compared.
     Step hold() {
         return HostSteps.hold(
                 place, Risk.CHANGING, isStray() ? new CureCheck.NotAhead(at()) : new CureCheck.ServesNobody(at()));
     }
 
-    /// A repair of the held host. It stays done on the way back, so that the next look can read the member's data.
+    /// A repair of the held host. It stays done in a rollback, so that the next observation can read the member's
+    /// data.
     Step fix(String title, Action action, Check after) {
         return new Step(
                 title,

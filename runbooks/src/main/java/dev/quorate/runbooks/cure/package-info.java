@@ -1,4 +1,4 @@
-/// Mild cures: plans that repair a member and keep its data and its id.
+/// Plans that repair a member and keep its data and its id.
 @NullMarked
 package dev.quorate.runbooks.cure;
 

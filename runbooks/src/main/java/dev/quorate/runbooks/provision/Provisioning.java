@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Makes the files of a new host from a look at the cluster, or says why it cannot. Pure.
+/// Makes the files of a new host from an observation of the cluster, or says why it cannot. Pure.
 ///
 /// Joining compares only peer URLs and needs unique names, so all other members are named by their ids. A member that
 /// was added at the host's address and has never started is the host itself.

@@ -118,7 +118,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
     }
 
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with a
-    /// flaw, and the last sighting of a cluster that still has all of it.
+    /// flaw, and the last observation of a cluster that still has all of it.
     private ClusterState rivals(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
         var snapshots = catalog.sound()
                 .filter(one -> catalog.flaw(one).isEmpty()

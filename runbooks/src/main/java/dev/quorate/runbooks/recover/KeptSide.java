@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a recovery has to mind if the cluster is split. The plan stops sides that serve, and gives up their data by
-/// people's choice, however far it goes.
+/// What a recovery has to consider if the cluster is split. The plan stops sides that serve, and gives up their data
+/// by people's choice, however far it goes.
 record KeptSide(LostCluster cluster, Split split, Split.Side side) {
 
     /// Returns empty if the cluster is not split, or the host is on no side.

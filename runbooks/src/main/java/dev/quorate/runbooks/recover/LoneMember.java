@@ -23,8 +23,8 @@ import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The steps that make the chosen survivor a cluster of one. Until it may have served, the way back is its copy. From
-/// then on clients may have written, and the way back only takes force-new-cluster away.
+/// The steps that make the chosen survivor a cluster of one. Until it may have served, a rollback restores its copy.
+/// From then on clients may have written, and the rollback only takes force-new-cluster away.
 ///
 /// - `forced`: the override with force-new-cluster
 record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides forced) {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
@@ -384,9 +385,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 Remark.Kind.NOTE,
                 loss
                         + chosen.end()
-                                .map(end ->
-                                        "Up to " + end.uncommitted() + (end.uncommitted() == 1 ? " entry" : " entries")
-                                                + " at the end of its own log will be lost too.")
+                                .map(end -> "Up to " + Amounts.count(end.uncommitted(), "entry", "entries")
+                                        + " at the end of its own log will be lost too.")
                                 .orElse("I cannot tell how much of the log on " + at() + " is discarded."));
     }
 

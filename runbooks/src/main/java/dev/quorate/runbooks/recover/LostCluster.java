@@ -231,7 +231,7 @@ public record LostCluster(ClusterState seen) {
                                 .toList()));
     }
 
-    /// Warns of snapshots and earlier looks that certainly have more data than all of these survivors.
+    /// Warns of snapshots and earlier observations that certainly have more data than all of these survivors.
     List<String> furtherThan(List<Survivor> goingOn) {
         var most = goingOn.stream()
                 .mapToLong(one -> one.extent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 /// id, which is known in advance, so no old member that comes back can talk to it.
 ///
 /// - `places`: the founders
-/// - `replaced`: the id of the data that is set aside, if the look shows it
+/// - `replaced`: the id of the data that is set aside, if the observation shows it
 record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source source, Optional<ClusterId> replaced) {
     /// What is restored.
     ///

@@ -177,7 +177,8 @@ public final class RecoverCluster extends BuiltInRunbook {
         if (cluster.isMajority(started)) {
             return alreadyStarted(started, cluster, refusals);
         }
-        // A joint start claims to lose nothing. Where the gate doubts that, the lone start keeps each copy and names
+        // A joint start claims to lose nothing. Where the start gate doubts that, the lone start keeps each copy and
+        // names
         // the loss.
         var together = new MajorityRestart(ask, cluster).plan(whole);
         return new StartReview(cluster.seen(), together)

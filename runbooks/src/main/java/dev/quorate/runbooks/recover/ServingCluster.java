@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a restore has to mind if the cluster still has a quorum. The plan then causes the outage itself, and its undo
-/// must be able to end it.
+/// What a restore has to consider if the cluster still has a quorum. The plan then causes the outage itself, and its
+/// undo must be able to end it.
 record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
     static Optional<ServingCluster> of(LostCluster cluster) {
         return cluster.seen().health() instanceof ClusterHealth.Clear health
@@ -34,7 +34,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 : Optional.empty();
     }
 
-    /// No undo could start the members again without overwriting that data.
+    /// Refuses if a stopped member has data that the quorum lacks: no undo could start it without losing that.
     Optional<Refusal> lacksData(Refusals refusals) {
         var copies = new Copies(seen(), health);
         return copies.unique().stream()
@@ -108,7 +108,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         return remarks.build();
     }
 
-    /// The engine names the milder cure of any other finding.
+    /// Suggests a cure that needs no restore. For findings other than deleted keys, the engine does that.
     private Optional<String> milder(Snapshot snapshot) {
         var loss = KeyLoss.in(seen());
         if (loss.isPresent()) {

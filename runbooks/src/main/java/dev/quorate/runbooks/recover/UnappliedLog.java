@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.LogEntry;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,6 +39,6 @@ record UnappliedLog(long applied, long committed, long uncommitted) {
     }
 
     private static Stream<String> counted(long count, String kind) {
-        return count == 0 ? Stream.empty() : Stream.of(count + " " + kind + (count == 1 ? " write" : " writes"));
+        return count == 0 ? Stream.empty() : Stream.of(Amounts.count(count, kind + " write"));
     }
 }

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The starts of a renewal: of a member that does not pick its files up, and of stopped members while there is no
-/// quorum. Like any start, each has to pass the gate.
+/// quorum. Like any start, each has to pass the start gate.
 record MemberStarts(Renewal renewal, Refusals refusals) {
     private static final int START_SECONDS = 120;
 

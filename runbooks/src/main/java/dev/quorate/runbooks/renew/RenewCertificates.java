@@ -78,7 +78,7 @@ public final class RenewCertificates extends BuiltInRunbook {
                                 Remedy.diagnose())));
     }
 
-    /// A member that turns the bot away may be well.
+    /// A member that rejects the bot's connection may still be healthy.
     private static Arithmetic asSeenFrom(List<MemberHost> hosts, Arithmetic members) {
         var all = members;
         for (var host : hosts) {

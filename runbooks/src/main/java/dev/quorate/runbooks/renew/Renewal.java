@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.renew;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -141,8 +142,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
         if (!quorum.holds()) {
             return steps;
         }
-        var title =
-                "Verify that " + quorum.healthy() + (quorum.healthy() == 1 ? " voter is" : " voters are") + " healthy";
+        var title = "Verify that " + Amounts.count(quorum.healthy(), "voter is", "voters are") + " healthy";
         if (isBotShutOut()) {
             var asked = hosts.stream()
                     .filter(host -> host.found().connections().healthy().isPresent()

@@ -1,4 +1,4 @@
-/// `renew certificates`.
+/// The operation `renew certificates`: gets new files for each host, checks them, and puts them in place.
 @NullMarked
 package dev.quorate.runbooks.renew;
 

@@ -27,7 +27,7 @@ import java.util.Optional;
 /// done while the endpoints answer as two clusters.
 record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
 
-    /// Empty unless the ask names such a member.
+    /// Empty unless the request names such a member.
     static Optional<Planned> of(Ask ask, ClusterState seen) {
         return Stray.in(seen)
                 .filter(stray -> ask.target("X")

@@ -200,8 +200,8 @@ public final class RemoveMember extends BuiltInRunbook {
         return DataGuards.hasLess(now, member) ? new DataCheck.OutsideMajority(member.id()) : new Check.Anything();
     }
 
-    /// Compares the host's data once more, if the host can be looked at. Not for etcd 2: its log cannot be read while
-    /// in use, and its unit is stopped only after the removal.
+    /// Compares the host's data once more, if the host can be inspected. Not for etcd 2: its log cannot be read
+    /// while in use, and its unit is stopped only after the removal.
     private static Check stillDown(PlanContext now, Member member, Optional<EtcdHost> place) {
         return place.filter(_ -> member.started() && now.generation() == Generation.V3)
                 .<Check>map(host -> new DataCheck.DownWithoutMore(member.id(), host.address()))

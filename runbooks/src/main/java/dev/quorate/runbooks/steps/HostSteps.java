@@ -97,7 +97,8 @@ public final class HostSteps {
                 waitSeconds);
     }
 
-    /// A look at undo time decides whether etcd is really started: never next to a cluster that lacks its data.
+    /// An observation at undo time decides whether etcd is really started: never next to a cluster that lacks its
+    /// data.
     private static Undo release(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();

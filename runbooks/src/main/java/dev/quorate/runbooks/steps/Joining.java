@@ -52,8 +52,8 @@ public record Joining(
         return toVoter(HostSteps.setAside(place, suffix, Risk.CHANGING).forGood());
     }
 
-    /// Like `toVoterAgain`, for a plan whose way back ends at the removal. The step after it lifts the mask on that
-    /// way, so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
+    /// Like `toVoterAgain`, for a plan whose rollback ends at the removal. The undo of its first step lifts the
+    /// mask, so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
     public List<Step> toVoterInItsPlace() {
         var release = new Undo.By(
                 isPod()

@@ -46,8 +46,8 @@ public record Leftovers(Ask ask, ClusterState seen) {
         return EtcdHost.at(host, now.seen(), refusals, place -> orElse(now, host, () -> plan.apply(place)));
     }
 
-    /// There is a plan if a host that the ask `needs` is masked, or if any has our drop-ins. It clears all hosts at
-    /// once.
+    /// There is a plan if a host that the request `needs` is masked, or if any has our drop-ins. It clears all hosts
+    /// at once.
     public Optional<Planned> plan(List<Address> needs, Arithmetic members) {
         var left = seen.hosts().stream()
                 .flatMap(host -> host.unit().flatMap(unit -> left(host.address(), unit)).stream())
@@ -57,7 +57,7 @@ public record Leftovers(Ask ask, ClusterState seen) {
                 : Optional.empty();
     }
 
-    /// A kubelet that runs keeps our copy of the manifest, whatever happens to the files.
+    /// A running kubelet keeps our copy of the manifest, whatever happens to the files.
     private static Optional<Left> left(Address host, HostView.UnitFacts unit) {
         var dropIns = unit.dropIns().stream()
                 .filter(file ->

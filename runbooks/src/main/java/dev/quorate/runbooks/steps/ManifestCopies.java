@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Makes a plan take the rivals of etcd's manifest out of kubelet's folder, so that kubelet starts what the plan means.
+/// Makes a plan take other manifests of etcd out of kubelet's folder, so that kubelet starts what the plan means.
 /// They go right after kubelet has stopped: a running kubelet would restart etcd when one of them disappears.
 public final class ManifestCopies {
     private ManifestCopies() {}
 
-    /// One rival on a host.
+    /// A second manifest of etcd on a host.
     private record Copy(Address at, HostView.UnitFacts unit, Container.Rival rival) {
         String words() {
             return rival.path().replaceAll("\\p{C}", "?") + " on " + at + " is a second manifest of etcd";

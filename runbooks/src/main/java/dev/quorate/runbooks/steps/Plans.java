@@ -34,8 +34,8 @@ public final class Plans {
         });
     }
 
-    /// Completes what a runbook has planned: rival manifests are moved away, dependent units are started again, and
-    /// the gate is asked about each start.
+    /// Completes what a runbook has planned: duplicate manifests are moved away, dependent units are started again,
+    /// and the gate is asked about each start.
     public static Planned reviewed(ClusterState seen, Function<ClusterState, Planned> plan) {
         return WorkByHand.includingReloads(seen, look -> completed(look, plan.apply(look)));
     }

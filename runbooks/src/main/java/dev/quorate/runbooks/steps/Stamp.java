@@ -5,7 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/// The time of the look as part of a file's name: `20261122T021140Z`.
+/// The time of the observation as part of a file's name: `20261122T021140Z`.
 public final class Stamp {
     private static final String MARK = "quorate-";
     private static final DateTimeFormatter FORM =

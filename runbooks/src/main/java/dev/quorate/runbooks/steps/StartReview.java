@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Asks the gate about each start in a plan, as the run will. A plan that the gate would halt is refused, and one that
-/// makes an upgrade final says so on its card.
+/// Asks the start gate about each start in a plan, as the run will. A plan that the gate would halt is refused, and
+/// one that makes an upgrade final says so on its card.
 public record StartReview(ClusterState seen, Plan plan) {
 
     /// Returns the first start that the gate would refuse.
@@ -38,7 +38,7 @@ public record StartReview(ClusterState seen, Plan plan) {
                 .orElseGet(() -> new StartReview(seen, warningOfUnknownVersion()).withFinalStart(refusals));
     }
 
-    /// The warning is added where it is all that the gate lacks.
+    /// Adds a warning about an unknown version, if the start gate allows the start with that warning.
     private Plan warningOfUnknownVersion() {
         return starts().flatMap(number -> forecast(number) instanceof StartVerdict.Unknown(var why, _)
                         ? Stream.of(plan.noting(List.of(Remark.of(

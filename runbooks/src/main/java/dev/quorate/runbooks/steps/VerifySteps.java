@@ -12,7 +12,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import java.util.Optional;
 
-/// Read-only steps that look at the cluster until a condition holds.
+/// Read-only steps that observe the cluster until a condition holds.
 public final class VerifySteps {
     private static final long UNNOTICED_MIB = 64;
 
