@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.finding.Clue;
@@ -15,7 +16,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 /// The clock of a member's host differs from those of the others.
 
-final class ClockSkew implements Detector {
+public final class ClockSkew implements Detector {
     /// From here on etcd itself warns.
     private static final Duration MOST = Duration.ofSeconds(1);
 
@@ -43,8 +44,7 @@ final class ClockSkew implements Detector {
                 .flatMap(host -> {
                     var others =
                             hosts.stream().filter(other -> differ(host, other)).toList();
-                    var votes =
-                            others.size() + (host.facts().skew().abs().compareTo(MOST.plus(error(host))) > 0 ? 1 : 0);
+                    var votes = others.size() + (isOffBot(host) ? 1 : 0);
                     return !others.isEmpty() && 2 * votes > hosts.size()
                             ? Stream.of(finding(host, others.getFirst(), seen))
                             : Stream.empty();
@@ -52,11 +52,26 @@ final class ClockSkew implements Detector {
                 .toList();
     }
 
+    /// Returns the hosts that have no finding, although their clocks differ from the bot's: they agree with the other
+    /// members, or are no members.
+    public static List<Address> findOnlyOffBot(ClusterState seen) {
+        var found = new ClockSkew().in(seen);
+        return ExaminedHost.all(seen)
+                .filter(host -> isOffBot(host.view()))
+                .map(ExaminedHost::address)
+                .filter(host -> found.stream().noneMatch(finding -> finding.isOn(host)))
+                .toList();
+    }
+
+    private static boolean isOffBot(HostView.Reached host) {
+        return host.facts().skew().abs().compareTo(MOST.plus(error(host))) > 0;
+    }
+
     private static boolean differ(HostView.Reached one, HostView.Reached other) {
         return apart(one, other).abs().compareTo(MOST.plus(error(one)).plus(error(other))) > 0;
     }
 
-    /// A host's clock is read at some moment of the visit.
+    /// A host's clock is read at some moment during the SSH call.
     private static Duration error(HostView.Reached host) {
         return host.evidence().took().dividedBy(2);
     }

@@ -3,7 +3,6 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.observe.BatchRunner;
@@ -27,12 +26,12 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tests everything in the configuration and reports the results in the file's order. Every look has a deadline, which
+/// Tests everything in the configuration and reports the results in the file's order. Every check has a deadline, which
 /// this class enforces even if a port does not.
 public final class Checkup {
     private static final Logger LOG = LoggerFactory.getLogger(Checkup.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
-    /// Two looks and two rounds of trials, if all of them use up their own deadlines.
+    /// Two observations and two rounds of preflight checks, if all of them use up their own deadlines.
     private static final Duration DRILL = Duration.ofMinutes(2);
 
     private final Configuration configuration;
@@ -40,7 +39,7 @@ public final class Checkup {
     private final Duration deadline;
     private final Clock clock;
 
-    /// `deadline` applies to each look.
+    /// `deadline` applies to each endpoint and host.
     public Checkup(
             Configuration configuration, List<ConnectedCluster> connectedClusters, Duration deadline, Clock clock) {
         this.configuration = configuration;
@@ -52,11 +51,7 @@ public final class Checkup {
     /// One check in progress.
     private record Part(String name, Future<List<CheckLine>> running) {}
 
-    public List<CheckLine> findings() throws InterruptedException {
-        return findings(_ -> {}, Optional.empty());
-    }
-
-    /// `progress` receives the number of finished clusters. Each is drilled while its connections are still open.
+    /// `progress` receives the number of finished clusters. Each is diagnosed while its connections are still open.
     public List<CheckLine> findings(IntConsumer progress, Optional<Drills> drills) throws InterruptedException {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
@@ -68,28 +63,22 @@ public final class Checkup {
                     .forEach(service -> chats.add(new Part(
                             service.name(), executor.submit(() -> ServiceFindings.of(configuration, service, clock)))));
             var paging = new Part("paging", executor.submit(() -> paging(executor)));
-            var findings =
-                    awaited(List.of(new Part("store", executor.submit(() -> StoreFindings.of(configuration.store())))));
+            var store = new Part("store", executor.submit(() -> StoreFindings.of(configuration.store())));
+            var findings = awaited(List.of(store));
             findings.addAll(PolicyFindings.of(configuration));
             findings.addAll(SshCertificateFindings.of(configuration, clock.now()));
             var done = new AtomicInteger();
             BatchRunner.each(connectedClusters, connected -> {
-                        var lineage = drills.map(
-                                        all -> all.lineage(connected.inventory().name()))
-                                .orElse(Lineage.UNKNOWN);
+                        var name = connected.inventory().name();
+                        var lineage = drills.map(all -> all.lineage(name)).orElse(Lineage.UNKNOWN);
                         var found = awaited(begin(executor, connected, lineage));
-                        found.addAll(awaited(
-                                List.of(new Part(
-                                        "snapshots of " + connected.inventory().name(),
-                                        executor.submit(() -> snapshots(connected)))),
-                                DRILL));
+                        var snapshots = new Part("snapshots of " + name, executor.submit(() -> snapshots(connected)));
+                        found.addAll(awaited(List.of(snapshots), DRILL));
                         if (drills.isPresent()) {
-                            var name = "drill of " + connected.inventory().name();
-                            found.addAll(awaited(
-                                    List.of(new Part(
-                                            name,
-                                            executor.submit(() -> drills.get().of(connected)))),
-                                    DRILL));
+                            var repairs = new Part(
+                                    "drill of " + name,
+                                    executor.submit(() -> drills.get().of(connected)));
+                            found.addAll(awaited(List.of(repairs), DRILL));
                         }
                         progress.accept(done.incrementAndGet());
                         return found;
@@ -134,17 +123,15 @@ public final class Checkup {
 
     private List<CheckLine> endpoints(ExecutorService executor, ConnectedCluster connected, Lineage lineage)
             throws ExecutionException, InterruptedException {
-        var looks = new ArrayList<Future<EndpointView>>();
-        for (Url endpoint : connected.inventory().endpoints()) {
-            looks.add(executor.submit(() -> connected.etcd().look(endpoint, deadline)));
-        }
+        var inventory = connected.inventory();
+        var answers = inventory.endpoints().stream()
+                .map(endpoint -> executor.submit(() -> connected.etcd().look(endpoint, deadline)))
+                .toList();
         var views = new ArrayList<EndpointView>();
-        for (var look : looks) {
-            views.add(look.get());
+        for (var answer : answers) {
+            views.add(answer.get());
         }
-        return new EndpointFindings(
-                        connected.inventory().name(), connected.inventory().id(), lineage)
-                .of(views);
+        return new EndpointFindings(inventory.name(), inventory.id(), lineage).of(views);
     }
 
     private List<CheckLine> snapshots(ConnectedCluster connected) throws InterruptedException {
@@ -163,7 +150,7 @@ public final class Checkup {
 
     private List<CheckLine> host(ConnectedCluster connected, Address host) {
         var view = connected.hosts().look(host, Optional.empty(), deadline);
-        return new HostFindings(connected.inventory().name()).of(view);
+        return List.of(new HostFindings(connected.inventory().name()).of(view));
     }
 
     private List<CheckLine> awaited(List<Part> parts) throws InterruptedException {

@@ -27,9 +27,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The part of `quorate check` that looks at clusters as the bot does: the diagnosis and the fire drill of each, and
-/// then whether two
-/// entries are one etcd.
+/// The part of `quorate check` that observes each cluster as the bot does. It runs the detectors and the preflight
+/// checks of the repairs, and then finds entries that are the same etcd.
 public final class Drills {
     private static final Logger LOG = LoggerFactory.getLogger(Drills.class);
 
@@ -50,7 +49,7 @@ public final class Drills {
         lineages = lineages(configuration);
     }
 
-    /// A store that is missing or cannot be read has a finding of its own.
+    /// A store that is missing or cannot be read has a line of its own.
     private static Map<ClusterName, Lineage> lineages(Configuration configuration) {
         try (var journal = OpenStore.forReading(configuration.store())) {
             var recorded = new Lineages(journal);
@@ -73,18 +72,19 @@ public final class Drills {
         var examined = new DetailedLook(cluster, clock)
                 .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
                 .with(lineage(seen.name()));
+        var findings = new Advisor(
+                        new Planning(Runbooks.all()).of(new PlanningFacts(cluster, clock), PlanningFacts.Effort.LIGHT),
+                        examined)
+                .advice()
+                .findings();
         return Stream.concat(
-                        new Advisor(
-                                        new Planning(Runbooks.all())
-                                                .of(new PlanningFacts(cluster, clock), PlanningFacts.Effort.LIGHT),
-                                        examined)
-                                .advice().findings().stream().map(cause -> CheckLine.of(seen.name(), cause)),
+                        new ClusterWarnings(examined, findings).lines().stream(),
                         new DrillFindings(seen)
                                 .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
                 .toList();
     }
 
-    /// Compares the clusters that have been drilled.
+    /// Compares the clusters that have been observed.
     public List<CheckLine> doubles() throws InterruptedException {
         var all = configuration.clusters().stream()
                 .flatMap(cluster ->

@@ -8,60 +8,46 @@ import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/// Evaluates the answers of a cluster's endpoints: each alone, then whether they form one cluster. Pure.
+/// Says whether the bot can read from each endpoint, and whether together they are the configured cluster. Pure.
 ///
 /// - `pinned`: the cluster ID from the configuration, if it has one
-/// - `lineage`: the ids that the record connects with it
+/// - `lineage`: the ids that the audit record connects with it
 record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage lineage) {
     List<CheckLine> of(List<EndpointView> views) {
         var findings = new ArrayList<CheckLine>();
-        views.forEach(view -> findings.addAll(alone(view)));
+        views.forEach(view -> findings.add(alone(view)));
         var answered = views.stream()
                 .filter(Answered.class::isInstance)
                 .map(Answered.class::cast)
                 .toList();
         findings.addAll(oneCluster(answered));
         findings.addAll(sameMember(answered));
-        findings.addAll(versions(answered));
-        if (answered.size() == views.size()) {
-            findings.addAll(unnamedMembers(answered));
-        }
         return findings;
     }
 
-    private List<CheckLine> alone(EndpointView view) {
+    private CheckLine alone(EndpointView view) {
+        var name = "endpoint " + view.endpoint() + " of " + cluster + ": ";
         return switch (view) {
-            case Answered answered -> answered(answered);
-            case Silent(var endpoint, _, _, var why) ->
-                List.of(CheckLine.fail(name(endpoint.toString()) + ": " + why, "`quorate diagnose` says why"));
-        };
-    }
-
-    private List<CheckLine> answered(Answered view) {
-        var status = view.status();
-        var findings = new ArrayList<CheckLine>();
-        var what = name(view.endpoint().toString()) + ": member " + status.memberId() + ", etcd " + status.version();
-        findings.add(
-                switch (view.reading()) {
+            case Silent silent -> CheckLine.fail(name + silent.why(), "`quorate diagnose` says why");
+            case Answered(_, var evidence, var status, var reading) -> {
+                var what = name + "member " + status.memberId() + ", etcd " + status.version();
+                yield switch (reading) {
                     case Current(var revision, var members, _) ->
                         CheckLine.ok(what + ", revision " + revision + ", " + members.size() + " members, "
-                                + view.evidence().took().toMillis() + " ms");
+                                + evidence.took().toMillis() + " ms");
+                    // A learner serves no reads, and has a finding of its own.
                     case NotCurrent(var why, _) ->
                         status.learner()
-                                ? CheckLine.warn(what + ", a learner: " + why, "promote it or remove it")
+                                ? CheckLine.ok(what + ", a learner")
                                 : CheckLine.fail(what + ": " + why, "`quorate diagnose` says why");
-                });
-
-        return findings;
+                };
+            }
+        };
     }
 
     private List<CheckLine> oneCluster(List<Answered> answered) {
@@ -80,6 +66,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
         };
     }
 
+    /// No detector can tell an earlier id here, since `check` has no earlier observation to compare with.
     private CheckLine id(ClusterId seen) {
         var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
         if (later.isPresent()) {
@@ -109,46 +96,5 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
                                 + entry.getKey(),
                         "name each member by one endpoint"))
                 .toList();
-    }
-
-    /// Warns of a release that would spoil a repair. Those with bugs that strike at any time are findings of the
-    /// diagnosis.
-    private List<CheckLine> versions(List<Answered> answered) {
-        return answered.stream()
-                .map(view -> view.status().version())
-                .distinct()
-                .sorted()
-                .flatMap(version -> Stream.of(VersionEffect.PROMOTION_NOT_SAVED)
-                        .filter(row -> row.in(version))
-                        .map(row -> CheckLine.warn(
-                                "cluster " + cluster + ": etcd " + version + " " + row.effect() + " (" + row.source()
-                                        + ")",
-                                row.remedy())))
-                .toList();
-    }
-
-    /// Warns about members that match no endpoint, because the bot would consider them down.
-    private List<CheckLine> unnamedMembers(List<Answered> answered) {
-        var named = answered.stream().map(view -> view.status().memberId()).toList();
-        return answered.stream()
-                .map(Answered::reading)
-                .filter(Current.class::isInstance)
-                .map(reading -> ((Current) reading).members())
-                .flatMap(Collection::stream)
-                .filter(member -> !named.contains(member.id()))
-                .map(this::unnamed)
-                .distinct()
-                .toList();
-    }
-
-    private CheckLine unnamed(Member member) {
-        return CheckLine.warn(
-                "cluster " + cluster + ": member " + member.id() + " at " + member.where()
-                        + " answers at none of the endpoints",
-                "add its client URL to clusters." + cluster + ".endpoints; without it the member counts as down");
-    }
-
-    private String name(String endpoint) {
-        return "endpoint " + endpoint + " of " + cluster;
     }
 }

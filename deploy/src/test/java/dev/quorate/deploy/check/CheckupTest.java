@@ -15,7 +15,6 @@ import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
@@ -38,7 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +99,7 @@ final class CheckupTest {
 
     private List<String> lines(ScriptedPorts scripted, Duration deadline) throws InterruptedException {
         return new Checkup(configuration(), List.of(scripted.watch()), deadline, new WallClock())
-                .findings().stream()
+                .findings(_ -> {}, Optional.empty()).stream()
                         .map(CheckLine::line)
                         .map(line -> line.replace(folder.folder().toString(), "FOLDER"))
                         .toList();
@@ -120,11 +118,11 @@ final class CheckupTest {
                                 + " members, 12 ms",
                         "ok    cluster prod-eu: id cdf8 at every endpoint that answers",
                         "ok    host 10.0.1.1 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9 GiB free, 12 ms",
+                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms",
                         "ok    host 10.0.1.2 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9 GiB free, 12 ms",
+                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms",
                         "ok    host 10.0.1.3 of prod-eu: login, sudo, etcd2.service is active (running), data in"
-                                + " /var/lib/etcd2, 9 GiB free, 12 ms");
+                                + " /var/lib/etcd2, 9.0 GiB free, 12 ms");
     }
 
     /// The six looks wait for each other. If the checkup made them one by one, each would hit its deadline.
@@ -166,7 +164,8 @@ final class CheckupTest {
             public void pause(Duration time) {}
         };
 
-        var lines = new Checkup(configuration(), List.of(held.watch()), Duration.ofMillis(1), starved).findings();
+        var lines = new Checkup(configuration(), List.of(held.watch()), Duration.ofMillis(1), starved)
+                .findings(_ -> {}, Optional.empty());
 
         assertThat(lines).noneMatch(CheckLine::fails);
         assertThat(lines.getLast().line()).startsWith("warn  bot: My own machine is short of CPU");
@@ -207,7 +206,7 @@ final class CheckupTest {
                 Optional.of(new ClusterId(0xfeed)));
         var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
         assertThat(new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
-                        .findings().stream().map(CheckLine::line))
+                        .findings(_ -> {}, Optional.empty()).stream().map(CheckLine::line))
                 .contains("fail  cluster prod-eu: it answers as cdf8, and the configuration pins feed  - correct the"
                         + " endpoints, or cluster-id if the cluster was rebuilt");
     }
@@ -228,34 +227,6 @@ final class CheckupTest {
                 .noneMatch(CheckLine::fails);
         assertThat(new EndpointFindings(name, Optional.of(answers), back).of(views))
                 .anyMatch(one -> one.line().contains("the id that it had before it was restored as feed"));
-    }
-
-    @Test
-    void a_host_on_which_no_snapshot_could_be_restored_is_a_warning() throws InterruptedException {
-        var unit = ScriptedPorts.unit(UnaryOperator.identity(), List.of(), false);
-        ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, unit, List.of()));
-        assertThat(lines())
-                .contains("warn  host 10.0.1.2 of prod-eu: no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin,"
-                        + " /usr/local/bin or /opt/bin  - install it in the same version as etcd; `restore"
-                        + " cluster` needs it");
-    }
-
-    @Test
-    void what_the_release_of_a_member_does_is_a_warning() throws InterruptedException {
-        ports.put(ScriptedPorts.running(2, new Version(3, 5, 16)));
-        assertThat(lines())
-                .contains("warn  cluster prod-eu: etcd 3.5.16 leaves a promoted member marked as a learner in its"
-                        + " database, and 3.6 may refuse to start with that (etcd-io/etcd#19557)  - ask `check"
-                        + " upgrade 3.6` before the upgrade");
-    }
-
-    @Test
-    void a_member_that_no_endpoint_names_is_a_warning() throws InterruptedException {
-        ports.put(ScriptedPorts.answered(ScriptedPorts.endpoint(1), new ClusterId(0xcdf8), new MemberId(1), 4));
-        assertThat(lines())
-                .contains(
-                        "warn  cluster prod-eu: member 4 at 10.0.1.4 answers at none of the endpoints  - add its client"
-                                + " URL to clusters.prod-eu.endpoints; without it the member counts as down");
     }
 
     @Test
@@ -291,35 +262,6 @@ final class CheckupTest {
         assertThat(lines())
                 .contains("fail  host 10.0.1.2 of prod-eu: its host key is not the pinned one  - compare it and change"
                         + " known_hosts");
-    }
-
-    @Test
-    void what_is_odd_on_a_host_is_a_warning_each() throws InterruptedException {
-        var dropIns = List.of(
-                new HostView.DropIn("/etc/systemd/system/etcd2.service.d/10-fine.conf", "00"),
-                new HostView.DropIn("/etc/systemd/system/etcd2.service.d/98-force-new-cluster.conf", "11"),
-                new HostView.DropIn("/etc/systemd/system/etcd2.service.d/99-restore.conf", "22"),
-                new HostView.DropIn("/run/systemd/system/etcd2.service.d/zz-quorate-7f3a91c2.conf", "33"));
-        ports.put(ScriptedPorts.reached(
-                HOST, Duration.ofMillis(-2500), ScriptedPorts.unit(_ -> "auto-restart", dropIns, true)));
-        assertThat(lines())
-                .filteredOn(line -> line.startsWith("warn  host"))
-                .containsExactly(
-                        "warn  host 10.0.1.2 of prod-eu: its clock is -2.5 s off this machine's  - turn on time"
-                                + " synchronization on both machines",
-                        "warn  host 10.0.1.2 of prod-eu: files of etcd2.service have changed, and systemd has not"
-                                + " reloaded them  - read the change, then run `sudo systemctl daemon-reload` there",
-                        "warn  host 10.0.1.2 of prod-eu: etcd2.service was restarted 4 times and is in a crash loop "
-                                + " - read `journalctl -u etcd2.service` there",
-                        "warn  host 10.0.1.2 of prod-eu: the drop-in"
-                                + " /etc/systemd/system/etcd2.service.d/98-force-new-cluster.conf is left over from a"
-                                + " repair  - read it; once the member is in the cluster, remove it and reload systemd",
-                        "warn  host 10.0.1.2 of prod-eu: the drop-in"
-                            + " /etc/systemd/system/etcd2.service.d/99-restore.conf is left over from a repair  - read"
-                            + " it; once the member is in the cluster, remove it and reload systemd",
-                        "warn  host 10.0.1.2 of prod-eu: the drop-in"
-                            + " /run/systemd/system/etcd2.service.d/zz-quorate-7f3a91c2.conf is left over from a"
-                            + " repair  - read it; once the member is in the cluster, remove it and reload systemd");
     }
 
     @Test
@@ -424,7 +366,8 @@ final class CheckupTest {
 
     private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {
         var connected = new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
-        return new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock()).findings();
+        return new Checkup(configuration(), List.of(connected), Await.DEADLINE, new WallClock())
+                .findings(_ -> {}, Optional.empty());
     }
 
     @Test

@@ -19,6 +19,8 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.Resolver;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.testing.Await;
+import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,8 @@ final class DrillsTest {
     private SimulatedCluster cluster = simulated(3, new Version(3, 4, 23));
     private Predicate<Probe> unmet = _ -> false;
     private boolean hasLogin = true;
+    private UnaryOperator<HostView.Reached> change = UnaryOperator.identity();
+    private Configuration configuration;
     private Drills drills;
 
     @BeforeEach
@@ -54,7 +59,8 @@ final class DrillsTest {
         var folder = ConfigurationFolder.in(temporary);
         folder.write(ConfigurationFolder.CONSOLE_ONLY.replace(
                 "people:", "  other: {endpoints: [\"http://127.0.0.1:2\"], rooms: [\"console:ops\"]}\npeople:"));
-        drills = new Drills(ConfigurationFile.read(folder.file()), Resolver.NONE, clock);
+        configuration = ConfigurationFile.read(folder.file());
+        drills = new Drills(configuration, Resolver.NONE, clock);
     }
 
     private SimulatedCluster simulated(int members, Version version) {
@@ -150,6 +156,171 @@ final class DrillsTest {
         assertThat(lines()).singleElement().asString().matches("warn.*has no `ssh`.*");
     }
 
+    /// The lines of the whole check that are about the cluster and not ok, apart from the missing snapshot.
+    private List<CheckLine> complaints(Inventory inventory) throws InterruptedException {
+        var connected = new ConnectedCluster(inventory, cluster, new Hosts());
+        return new Checkup(configuration, List.of(connected), Await.DEADLINE, clock)
+                .findings(_ -> {}, Optional.of(drills)).stream()
+                        .filter(line -> line.level() != CheckLine.Level.OK
+                                && line.what().contains(" lab:"))
+                        .filter(line -> !line.what().contains("has no snapshot to restore"))
+                        .toList();
+    }
+
+    /// Returns the codes of each warning's findings, or its text if it has none.
+    private List<String> warnings() throws InterruptedException {
+        return complaints(cluster.inventory(List.of())).stream()
+                .filter(line -> !line.fails() && !line.what().startsWith("drill of"))
+                .map(line -> line.causes().isEmpty()
+                        ? line.what()
+                        : line.causes().getFirst().code().id())
+                .toList();
+    }
+
+    private void on(Predicate<Address> hosts, UnaryOperator<HostView.Facts> changed) {
+        change = host -> hosts.test(host.address())
+                ? new HostView.Reached(host.address(), host.evidence(), changed.apply(host.facts()))
+                : host;
+    }
+
+    private static HostView.Facts skewed(HostView.Facts was) {
+        return new HostView.Facts(
+                was.machineId(),
+                was.bootId(),
+                was.hostName(),
+                Duration.ofMillis(-2500),
+                was.owner(),
+                was.data(),
+                was.freeBytes(),
+                was.memberBytes(),
+                was.etcdVersion(),
+                was.tools(),
+                was.symptoms(),
+                was.toolVersions(),
+                was.dependents());
+    }
+
+    private static UnaryOperator<HostView.Facts> withUnit(String loadState, String subState, boolean needsReload) {
+        return facts -> {
+            var was = ((HostView.Unit) facts.owner()).facts();
+            return facts.with(new HostView.UnitFacts(
+                    was.name(),
+                    was.fragmentPath(),
+                    was.user(),
+                    loadState,
+                    was.activeState(),
+                    subState,
+                    was.restart(),
+                    was.restarts(),
+                    needsReload,
+                    was.dropIns(),
+                    was.loadedDropIns(),
+                    was.environment(),
+                    was.environmentFiles(),
+                    was.arguments(),
+                    was.mainPid(),
+                    was.enablement(),
+                    was.configFile(),
+                    was.settingsFiles(),
+                    was.container()));
+        };
+    }
+
+    @Test
+    void one_fault_on_a_host_gives_one_warning_and_that_of_its_detector() throws InterruptedException {
+        assertThat(warnings()).isEmpty();
+
+        on(SECOND::equals, DrillsTest::skewed);
+        assertThat(warnings()).containsExactly("clock-skew");
+
+        on(SECOND::equals, withUnit("loaded", "running", true));
+        assertThat(warnings()).containsExactly("unit-not-reloaded");
+
+        on(SECOND::equals, withUnit("masked", "running", false));
+        assertThat(warnings()).containsExactly("restart-bad-setting");
+
+        change = UnaryOperator.identity();
+        cluster.leaveFree(2, 100L << 20);
+        assertThat(warnings()).containsExactly("disk-almost-full");
+
+        cluster.leaveFree(2, 500L << 20);
+        assertThat(warnings()).isEmpty();
+
+        cluster.leave(2, "/etc/systemd/system/etcd2.service.d/99-restore.conf", "");
+        assertThat(warnings()).containsExactly("repair-files-left");
+    }
+
+    @Test
+    void a_crash_loop_gives_one_warning() throws InterruptedException {
+        cluster.kill(2);
+        on(SECOND::equals, withUnit("loaded", "auto-restart", false));
+
+        assertThat(warnings()).hasSize(1);
+    }
+
+    @Test
+    void the_clock_of_the_bot_gives_one_warning_for_all_hosts() throws InterruptedException {
+        on(_ -> true, DrillsTest::skewed);
+
+        assertThat(warnings())
+                .containsExactly(
+                        "cluster lab: the clock on 10.0.1.1, 10.0.1.2 and 10.0.1.3 differs from this machine's");
+    }
+
+    @Test
+    void a_spare_host_that_a_plan_would_refuse_is_a_warning() throws InterruptedException {
+        cluster = new SimulatedCluster(
+                new ClusterName("lab"), new SimulatedCluster.Size(3, 0, 1), new Version(3, 4, 23), clock);
+        var spare = new Address("10.0.1.4");
+        assertThat(warnings()).isEmpty();
+
+        on(spare::equals, withUnit("masked", "dead", false));
+        assertThat(warnings()).singleElement().asString().endsWith("on the spare host 10.0.1.4 is masked");
+
+        on(spare::equals, withUnit("loaded", "auto-restart", false));
+        assertThat(warnings()).singleElement().asString().endsWith("is in a crash loop");
+
+        on(spare::equals, withUnit("loaded", "dead", true));
+        assertThat(warnings()).singleElement().asString().endsWith("systemd has not reloaded it");
+    }
+
+    @Test
+    void a_host_on_which_no_snapshot_could_be_restored_is_named_once() throws InterruptedException {
+        on(SECOND::equals, facts -> facts.without(facts.tools()));
+
+        assertThat(complaints(cluster.inventory(List.of())))
+                .singleElement()
+                .extracting(CheckLine::line)
+                .asString()
+                .startsWith("fail")
+                .contains("10.0.1.2 has no `etcdutl`");
+    }
+
+    @Test
+    void what_the_release_of_a_member_does_is_a_warning() throws InterruptedException {
+        cluster = simulated(3, new Version(3, 5, 16));
+
+        assertThat(warnings())
+                .containsOnlyOnce(
+                        "cluster lab: etcd 3.5.16 leaves a promoted member marked as a learner in its database, and"
+                                + " 3.6 may refuse to start with that (etcd-io/etcd#19557)");
+    }
+
+    @Test
+    void a_member_that_no_endpoint_names_is_one_warning() throws InterruptedException {
+        var own = cluster.inventory(List.of());
+        var two = new Inventory(
+                own.name(), own.endpoints().subList(0, 2), List.of(), List.of(), own.id(), Optional.empty());
+
+        assertThat(complaints(two))
+                .filteredOn(line -> line.what().startsWith("cluster"))
+                .singleElement()
+                .extracting(CheckLine::line)
+                .asString()
+                .contains("10.0.1.3")
+                .endsWith("add its client URL to clusters.lab.endpoints; without it the member counts as down");
+    }
+
     @Test
     void one_etcd_under_two_entries_fails() throws InterruptedException {
         lines();
@@ -191,6 +362,9 @@ final class DrillsTest {
         @Override
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             var view = cluster.look(host, focus, deadline);
+            if (view instanceof HostView.Reached reached) {
+                view = change.apply(reached);
+            }
             return hasLogin
                     ? view
                     : new HostView.Unreached(host, view.evidence(), HostView.Obstacle.NOT_CONFIGURED, "no ssh", "");
@@ -214,7 +388,7 @@ final class DrillsTest {
 
         @Override
         public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            throw new IllegalStateException("a drill reads no log");
+            return cluster.readLog(host, dataDirectory, deadline);
         }
 
         @Override

@@ -1,0 +1,85 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.ClockSkew;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.plan.Mask;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The warnings about one observation of a cluster: a line for each finding of the detectors. It adds only what no
+/// detector reports, because it harms no client and would get in the way of a later repair. Pure.
+record ClusterWarnings(ClusterState seen, List<Finding> findings) {
+
+    List<CheckLine> lines() {
+        return Stream.of(
+                        findings.stream().map(this::toLine),
+                        checkOwnClock().stream(),
+                        checkVersions(),
+                        seen.hosts().stream().flatMap(host -> checkSpare(host).stream()))
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    /// A member without an endpoint only seems to be down, so its cure is in the configuration.
+    private CheckLine toLine(Finding finding) {
+        var line = CheckLine.of(seen.name(), finding);
+        var lacksEndpoint = seen.lastMemberList().stream()
+                .filter(member -> member.started() && !seen.asked(member) && finding.isOn(member.address()))
+                .anyMatch(member -> finding.layer() == Layer.UNKNOWN || member.learner());
+        var cure = "add its client URL to clusters." + seen.name() + ".endpoints; without it the member counts as down";
+        return lacksEndpoint ? new CheckLine(line.level(), line.what(), cure, line.causes()) : line;
+    }
+
+    private Optional<CheckLine> checkOwnClock() {
+        var hosts = ClockSkew.findOnlyOffBot(seen);
+        var what = "the clock on " + Amounts.list(hosts) + " differs from this machine's";
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(warn(what, "turn on time synchronization on both sides"));
+    }
+
+    /// Warns of a release that would spoil a repair. Those with bugs that strike at any time have a detector.
+    private Stream<CheckLine> checkVersions() {
+        var bug = VersionEffect.PROMOTION_NOT_SAVED;
+        return seen.answered().stream()
+                .map(view -> view.status().version())
+                .filter(bug::in)
+                .distinct()
+                .sorted()
+                .map(version -> warn("etcd " + version + " " + bug.effect() + " (" + bug.source() + ")", bug.remedy()));
+    }
+
+    /// The detectors judge the units of members only.
+    private Optional<CheckLine> checkSpare(HostView host) {
+        var at = host.address();
+        if (seen.voterHosts().contains(at)
+                || seen.lastMemberList().stream().anyMatch(member -> member.isAt(at))
+                || findings.stream().anyMatch(finding -> finding.isOn(at))) {
+            return Optional.empty();
+        }
+        return host.unit().flatMap(unit -> {
+            var name = unit.name() + " on the spare host " + at;
+            if (unit.masked()) {
+                return Optional.of(warn(
+                        name + " is masked", "find out who masked it; as root, `" + Mask.lift(unit) + "` lifts it"));
+            }
+            if (unit.crashLoops()) {
+                return Optional.of(
+                        warn(name + " is in a crash loop", "read `journalctl -u " + unit.name() + "` there"));
+            }
+            var reload = "read the change, then run `sudo systemctl daemon-reload` there";
+            return Optional.of(warn(name + " has changed, and systemd has not reloaded it", reload))
+                    .filter(_ -> unit.needsReload());
+        });
+    }
+
+    private CheckLine warn(String what, String instead) {
+        return CheckLine.warn("cluster " + seen.name() + ": " + what, instead);
+    }
+}
