@@ -47,7 +47,7 @@ final class BackupText {
     String damagedCopy(Snapshot copy, boolean isOnDisk, int more) {
         return lines(
                 "The copy of " + name(copy) + " in "
-                        + backups.secondPlace().orElseThrow().name() + " is damaged: "
+                        + backups.storage().name() + " is damaged: "
                         + copy.proof().orElseThrow().detail() + ".",
                 (isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.")
                         + (more == 0 ? "" : " Other damaged copies: " + more + "."),
@@ -56,9 +56,9 @@ final class BackupText {
 
     String lostCopies(int count) {
         return lines(
-                count + (count == 1 ? " copy" : " copies") + " of snapshots of " + backups.cluster()
+                Amounts.count(count, "copy", "copies") + " of snapshots of " + backups.cluster()
                         + " went missing from "
-                        + backups.secondPlace().orElseThrow().name() + ".",
+                        + backups.storage().name() + ".",
                 "I copy again what I have on my disk. Check what deletes files there.",
                 ask("snapshots"));
     }
@@ -106,8 +106,8 @@ final class BackupText {
                 "On my machine, run `quorate check`.");
     }
 
-    String copied(SecondPlace place) {
-        return "Snapshots of " + backups.cluster() + " reach " + place.name() + " again.";
+    String copied(SecondPlace storage) {
+        return "Snapshots of " + backups.cluster() + " reach " + storage.name() + " again.";
     }
 
     private String unkept(String why) {

@@ -15,8 +15,8 @@ public record Backups(
         Optional<Schedule> schedule,
         SnapshotSource source,
         SnapshotFolder folder,
-        RestoreDrill drill,
-        Optional<SecondPlace> secondPlace) {
+        RestoreDrill tester,
+        Optional<SecondPlace> offSiteStorage) {
 
     /// Begins the names of scheduled snapshots.
     String prefix() {
@@ -27,6 +27,11 @@ public record Backups(
         return folder.snapshots().stream()
                 .filter(one -> one.fileName().equals(fileName))
                 .findFirst();
+    }
+
+    /// Only for a cluster that has off-site storage.
+    SecondPlace storage() {
+        return offSiteStorage.orElseThrow();
     }
 
     /// Throws unless the disk can take these bytes, and a run could still start afterwards.

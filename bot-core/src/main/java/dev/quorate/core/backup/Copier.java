@@ -33,11 +33,11 @@ final class Copier {
     private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
 
     private final KnownSnapshots known;
-    private final SecondPlace place;
+    private final SecondPlace storage;
     private final Schedule schedule;
     private final Clock clock;
-    private final Upkeep upkeep;
-    private final Told told;
+    private final Upkeep localJob;
+    private final Told notifier;
     private final PlaceCalls calls;
     private final CopyChecks checks;
     private final Map<String, Duration> refused = new HashMap<>();
@@ -51,18 +51,18 @@ final class Copier {
     /// Since when a snapshot has waited and no copy was made.
     private volatile Optional<Duration> waitingSince = Optional.empty();
 
-    Copier(KnownSnapshots known, Schedule schedule, Upkeep upkeep, Told told, Executor threads) {
+    Copier(KnownSnapshots known, Schedule schedule, Upkeep localJob, Told notifier, Executor threads) {
         this.known = known;
         this.schedule = schedule;
-        this.upkeep = upkeep;
-        this.told = told;
-        place = known.backups().secondPlace().orElseThrow();
+        this.localJob = localJob;
+        this.notifier = notifier;
+        storage = known.backups().storage();
         clock = known.clock();
         calls = new PlaceCalls(threads, clock);
         quietOfLossesUntil = clock.elapsed();
-        checks = new CopyChecks(known, schedule, calls, told);
+        checks = new CopyChecks(known, schedule, calls, notifier);
         next = clock.elapsed();
-        known.backups().folder().snapshots().stream()
+        known.files().stream()
                 .filter(one -> one.isScheduled() && one.provenance().sequence().isEmpty())
                 .forEach(one -> ownUnnumbered.add(one.fileName()));
     }
@@ -94,7 +94,7 @@ final class Copier {
     }
 
     void fault(String why) {
-        told.fault(ScheduleState.Fault.COPY, place.name() + ": " + why);
+        notifier.fault(ScheduleState.Fault.COPY, storage.name() + ": " + why);
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
@@ -109,9 +109,9 @@ final class Copier {
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
-            told.recovered(ScheduleState.Fault.COPY, told.text().copied(place));
+            notifier.recovered(ScheduleState.Fault.COPY, notifier.text().copied(storage));
         } catch (Brake.GaveWay e) {
-            LOG.debug("the copies to {} wait: {}", place.name(), e.getMessage());
+            LOG.debug("the copies to {} wait: {}", storage.name(), e.getMessage());
         } catch (IOException e) {
             failed(Causes.clause(e));
         }
@@ -151,7 +151,7 @@ final class Copier {
 
     /// A short absence is no news while there is nothing to copy.
     private void failed(String why) {
-        LOG.info("no copy to {} yet: {}", place.name(), why);
+        LOG.info("no copy to {} yet: {}", storage.name(), why);
         var since = failingSince.orElseGet(clock::elapsed);
         failingSince = Optional.of(since);
         next = clock.elapsed().plus(schedule.retry());
@@ -171,12 +171,12 @@ final class Copier {
     }
 
     private boolean isCopied(Snapshot one) {
-        return one.copy().equals(Optional.of(place.name()));
+        return one.copy().equals(Optional.of(storage.name()));
     }
 
     private void forgetLostCopies() throws IOException {
         var there = known.offSite();
-        var lost = known.backups().folder().snapshots().stream()
+        var lost = known.files().stream()
                 .filter(file -> isCopied(file) && there.named(file.fileName()).isEmpty())
                 .toList();
         for (var file : lost) {
@@ -184,17 +184,17 @@ final class Copier {
         }
         if (!lost.isEmpty() && clock.elapsed().compareTo(quietOfLossesUntil) >= 0) {
             quietOfLossesUntil = clock.elapsed().plusDays(1);
-            told.say(told.text().lostCopies(lost.size()));
+            notifier.say(notifier.text().lostCopies(lost.size()));
         }
     }
 
     /// Returns false if the file is damaged, or retention was quicker.
     private boolean put(Snapshot snapshot, Brake brake) throws IOException {
         try {
-            if (calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> place.put(snapshot, watched))) {
+            if (calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> storage.put(snapshot, watched))) {
                 return true;
             }
-            upkeep.noteDamage(snapshot, "it does not match its checksum");
+            localJob.noteDamage(snapshot, "it does not match its checksum");
         } catch (NoSuchFileException e) {
             if (known.backups().named(snapshot.fileName()).isPresent()) {
                 throw e;
@@ -218,8 +218,8 @@ final class Copier {
     }
 
     private void noteCopied(Snapshot snapshot) throws IOException {
-        known.update(snapshot, noted -> noted.copiedTo(place.name()));
-        LOG.info("copied {} to {}", snapshot.path(), place.name());
+        known.update(snapshot, noted -> noted.copiedTo(storage.name()));
+        LOG.info("copied {} to {}", snapshot.path(), storage.name());
     }
 
     /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
@@ -231,10 +231,10 @@ final class Copier {
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
                 if (known.backups().named(copy.fileName()).isEmpty()
                         && catalog.lossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
-                    told.raise("held " + copy.fileName(), told.text().held(found));
+                    notifier.raise("held " + copy.fileName(), notifier.text().held(found));
                 }
                 attempt("rewrite the note of " + copy.fileName(), brake, watched -> {
-                    place.describe(completed, watched);
+                    storage.describe(completed, watched);
                     return true;
                 });
             }
@@ -256,7 +256,7 @@ final class Copier {
         for (var copy : there.sound().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
                 hasDeleted |= attempt("delete " + copy.fileName(), brake, watched -> {
-                    place.delete(copy.fileName(), watched);
+                    storage.delete(copy.fileName(), watched);
                     return true;
                 });
             }
@@ -277,7 +277,7 @@ final class Copier {
             throw e;
         } catch (IOException e) {
             known.list(calls, PlaceCalls.SHORT, brake);
-            LOG.info("I cannot {} in {}: {}", what, place.name(), Causes.clause(e));
+            LOG.info("I cannot {} in {}: {}", what, storage.name(), Causes.clause(e));
             refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
             wasRefusedInThisPass = true;
             return false;

@@ -29,7 +29,7 @@ final class CopyChecks {
 
     private final KnownSnapshots known;
     private final PlaceCalls calls;
-    private final Told told;
+    private final Told notifier;
     private final Duration betweenTurns;
     private final Set<String> waiting = new LinkedHashSet<>();
     private Optional<Map<String, String>> versions = Optional.empty();
@@ -37,10 +37,10 @@ final class CopyChecks {
     /// Begins elsewhere after each restart.
     private long turn;
 
-    CopyChecks(KnownSnapshots known, Schedule schedule, PlaceCalls calls, Told told) {
+    CopyChecks(KnownSnapshots known, Schedule schedule, PlaceCalls calls, Told notifier) {
         this.known = known;
         this.calls = calls;
-        this.told = told;
+        this.notifier = notifier;
         betweenTurns =
                 Collections.min(List.of(Duration.ofDays(1), schedule.every().multipliedBy(SNAPSHOTS_PER_TURN)));
         nextTurn = known.clock().elapsed().plus(betweenTurns);
@@ -55,7 +55,7 @@ final class CopyChecks {
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
     void check(List<SecondPlace.Listed> listed, Brake brake) throws Brake.GaveWay {
-        if (known.backups().secondPlace().orElseThrow().canOpen()) {
+        if (known.backups().storage().canOpen()) {
             choose(listed);
             for (var name : waiting.stream().limit(1).toList()) {
                 for (var copy : known.offSite().named(name).stream().toList()) {
@@ -65,16 +65,16 @@ final class CopyChecks {
             }
         }
         var untold = known.state().offSite().orElseThrow().copies().stream()
-                .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !told.hasTold(key(copy)))
+                .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(key(copy)))
                 .toList();
         if (!untold.isEmpty()) {
             var isOnDisk = known.backups()
                     .named(untold.getFirst().fileName())
                     .filter(file -> !file.is(Proof.Kind.DAMAGED))
                     .isPresent();
-            told.raiseAll(
+            notifier.raiseAll(
                     untold.stream().map(CopyChecks::key).toList(),
-                    told.text().damagedCopy(untold.getFirst(), isOnDisk, untold.size() - 1));
+                    notifier.text().damagedCopy(untold.getFirst(), isOnDisk, untold.size() - 1));
         }
     }
 
@@ -127,8 +127,7 @@ final class CopyChecks {
             known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
             if (!e.mayOnlyLackItsKey()) {
                 known.backups()
-                        .secondPlace()
-                        .orElseThrow()
+                        .storage()
                         .describe(known.offSite().named(copy.fileName()).orElse(copy), brake);
             }
             return false;
@@ -136,7 +135,7 @@ final class CopyChecks {
     }
 
     private String sha256(Snapshot copy, Brake brake) throws IOException {
-        try (var bytes = known.backups().secondPlace().orElseThrow().open(copy.fileName(), brake)) {
+        try (var bytes = known.backups().storage().open(copy.fileName(), brake)) {
             var sum = MessageDigest.getInstance("SHA-256");
             var buffer = new byte[BUFFER_BYTES];
             for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {

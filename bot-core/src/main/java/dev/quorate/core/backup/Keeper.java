@@ -64,7 +64,7 @@ public final class Keeper implements SnapshotSupply {
 
     private record Cluster(KnownSnapshots known, Supply supply, Optional<Scheduled> scheduled) {}
 
-    private record Scheduled(Upkeep upkeep, Told told, Optional<Copier> copier) {}
+    private record Scheduled(Upkeep localJob, Told notifier, Optional<Copier> copier) {}
 
     /// The bot is shutting down, or another one leads. Nothing is missed by that.
     static final class Ended extends Brake.GaveWay {
@@ -96,16 +96,16 @@ public final class Keeper implements SnapshotSupply {
 
     private Scheduled scheduled(KnownSnapshots known, Schedule schedule) {
         var name = known.backups().cluster();
-        var told = new Told(
+        var notifier = new Told(
                 known,
                 schedule,
                 context.isWatched().test(name),
                 text -> context.rooms().accept(name, text));
-        var upkeep = new Upkeep(known, schedule, this::inUse, told);
+        var localJob = new Upkeep(known, schedule, this::inUse, notifier);
         return new Scheduled(
-                upkeep,
-                told,
-                known.backups().secondPlace().map(_ -> new Copier(known, schedule, upkeep, told, threads)));
+                localJob,
+                notifier,
+                known.backups().offSiteStorage().map(_ -> new Copier(known, schedule, localJob, notifier, threads)));
     }
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
@@ -115,8 +115,8 @@ public final class Keeper implements SnapshotSupply {
         }
         var since = busySince;
         if (since.isPresent()) {
-            schedules().forEach(one -> guarded(() -> one.upkeep().tellIfOverdue(since.get()), () -> {}));
-        } else if (isCountDue() || schedules().anyMatch(one -> one.upkeep().isDue())) {
+            schedules().forEach(one -> guarded(() -> one.localJob().tellIfOverdue(since.get()), () -> {}));
+        } else if (isCountDue() || schedules().anyMatch(one -> one.localJob().isDue())) {
             busySince = Optional.of(clock.elapsed());
             threads.execute(this::tendDisk);
         }
@@ -134,13 +134,13 @@ public final class Keeper implements SnapshotSupply {
     private void tendDisk() {
         try {
             schedules()
-                    .filter(one -> one.upkeep().isDue())
+                    .filter(one -> one.localJob().isDue())
                     .forEach(one -> guarded(
                             () -> {
-                                one.upkeep().tend(this::giveWay);
+                                one.localJob().tend(this::giveWay);
                                 one.copier().ifPresent(Copier::wakeIfNeeded);
                             },
-                            () -> one.told().fault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
+                            () -> one.notifier().fault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
             if (isCountDue()) {
                 nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
                 clusters.values().stream()

@@ -47,15 +47,20 @@ final class KnownSnapshots {
         this.backups = backups;
         this.clock = clock;
         this.lineage = lineage;
-        filesAtStart = backups.secondPlace().isPresent() ? fileNames() : Set.of();
+        filesAtStart = backups.offSiteStorage().isPresent() ? fileNames() : Set.of();
     }
 
     private Set<String> fileNames() {
-        return backups.folder().snapshots().stream().map(Snapshot::fileName).collect(Collectors.toSet());
+        return files().stream().map(Snapshot::fileName).collect(Collectors.toSet());
     }
 
     Backups backups() {
         return backups;
+    }
+
+    /// The snapshots on the bot's disk, the latest date first.
+    List<Snapshot> files() {
+        return backups.folder().snapshots();
     }
 
     Clock clock() {
@@ -75,17 +80,17 @@ final class KnownSnapshots {
     }
 
     SnapshotCatalog catalog() {
-        return new SnapshotCatalog(backups.folder().snapshots(), offSite, lineage(), clock.now());
+        return new SnapshotCatalog(files(), offSite, lineage(), clock.now());
     }
 
     /// For what must also work while the record cannot be read.
     SnapshotCatalog withoutRecord() {
-        return new SnapshotCatalog(backups.folder().snapshots(), offSite, Lineage.UNKNOWN, clock.now());
+        return new SnapshotCatalog(files(), offSite, Lineage.UNKNOWN, clock.now());
     }
 
     /// As it would be without the second place.
     SnapshotCatalog onDisk() {
-        return new SnapshotCatalog(backups.folder().snapshots(), Optional.empty(), Lineage.UNKNOWN, clock.now());
+        return new SnapshotCatalog(files(), Optional.empty(), Lineage.UNKNOWN, clock.now());
     }
 
     /// As it would be without the bot's disk.
@@ -108,7 +113,7 @@ final class KnownSnapshots {
 
     /// Counts the keys of the newest files that no restore test has counted.
     void countKeys(int mostFiles, Brake brake) throws IOException {
-        var waiting = backups.folder().snapshots().stream()
+        var waiting = files().stream()
                 .filter(one -> one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountable.contains(one.sha256()))
                 .limit(mostFiles)
                 .toList();
@@ -119,7 +124,7 @@ final class KnownSnapshots {
 
     void countKeys(Snapshot file, Brake brake) throws IOException {
         brake.check();
-        var count = backups.drill().keys(file, brake);
+        var count = backups.tester().keys(file, brake);
         if (count.isPresent()) {
             update(file, noted -> noted.counted(count.get()));
         } else {
@@ -128,9 +133,9 @@ final class KnownSnapshots {
     }
 
     List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake brake) throws IOException {
-        var place = backups.secondPlace().orElseThrow();
+        var storage = backups.storage();
         var own = fileNames();
-        var found = calls.call(within, brake, watched -> place.list(own, watched));
+        var found = calls.call(within, brake, watched -> storage.list(own, watched));
         listed = found;
         renumber();
         publish();
@@ -140,7 +145,7 @@ final class KnownSnapshots {
     /// A bot that takes over does not wait for the second place, so it numbers its first snapshots by its clock. If
     /// either bot's clock was wrong, this moves them behind the other's.
     synchronized void renumber() throws IOException {
-        var files = backups.folder().snapshots();
+        var files = files();
         var series = Provenance.Sequence.seriesOf(files);
         Predicate<Snapshot> isOwn = one ->
                 one.provenance().sequence().map(Provenance.Sequence::series).equals(series);
@@ -204,7 +209,7 @@ final class KnownSnapshots {
 
     private synchronized void publish() {
         offSite = Optional.of(new ScheduleState.OffSite(
-                backups.secondPlace().orElseThrow().name(),
+                backups.storage().name(),
                 clock.now(),
                 listed.stream().map(this::judged).toList()));
     }

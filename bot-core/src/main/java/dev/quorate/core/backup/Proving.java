@@ -26,7 +26,7 @@ record Proving(Backups backups, Clock clock) {
     record Verdict(Proof proof, Optional<String> hindrance) {}
 
     Verdict of(Snapshot snapshot, Brake brake) throws IOException {
-        var damage = backups.drill().damage(snapshot, brake);
+        var damage = backups.tester().damage(snapshot, brake);
         if (damage.isPresent()) {
             return verdict(Proof.Kind.DAMAGED, damage.get());
         }
@@ -74,7 +74,7 @@ record Proving(Backups backups, Clock clock) {
         begun.add(snapshot.fileName());
         noteUnfinished(begun);
         try {
-            var result = backups.drill()
+            var result = backups.tester()
                     .restore(
                             snapshot,
                             snapshot.provenance()
@@ -106,7 +106,7 @@ record Proving(Backups backups, Clock clock) {
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.
     private Proof read(Snapshot snapshot, String why, Brake brake) throws IOException {
-        var keys = backups.drill().keys(snapshot, brake);
+        var keys = backups.tester().keys(snapshot, brake);
         return proof(
                 Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
     }
@@ -141,7 +141,7 @@ record Proving(Backups backups, Clock clock) {
                         Proof.Kind.RESTORED,
                         "etcd " + served.version() + ", " + hash,
                         served.keys(),
-                        backups.drill().keys(snapshot, brake)),
+                        backups.tester().keys(snapshot, brake)),
                 Optional.empty());
     }
 

@@ -58,10 +58,10 @@ final class Supply {
     }
 
     private SnapshotSupply.Result latest(Consumer<String> meanwhile) throws IOException {
-        if (backups.secondPlace().isEmpty()) {
+        if (backups.offSiteStorage().isEmpty()) {
             return READY;
         }
-        var place = backups.secondPlace().get();
+        var storage = backups.offSiteStorage().get();
         var hasOwn = known.catalog().latestOnDisk().isPresent();
         try {
             known.list(calls, hasOwn ? GLANCE : PlaceCalls.SHORT, brake);
@@ -75,31 +75,31 @@ final class Supply {
             return READY;
         } catch (IOException e) {
             if (hasOwn) {
-                return new SnapshotSupply.Ready(List.of("WARNING: " + place.name()
+                return new SnapshotSupply.Ready(List.of("WARNING: " + storage.name()
                         + " may have a better snapshot than this one. I got none from there: " + Causes.clause(e)
                         + "."));
             }
-            if (known.offSite().all().size() < 2 || !place.canOpen()) {
+            if (known.offSite().all().size() < 2 || !storage.canOpen()) {
                 throw e;
             }
             return refusal(
-                    "I cannot get the latest snapshot from " + place.name() + ": " + Causes.clause(e) + ".",
+                    "I cannot get the latest snapshot from " + storage.name() + ": " + Causes.clause(e) + ".",
                     newestCopies() + " Repair that and ask again, or name an older one.");
         }
     }
 
     /// One that is here needs no second place, which may be down with the cluster.
     private SnapshotSupply.Result named(String name, Consumer<String> meanwhile) throws IOException {
-        var place = backups.secondPlace();
+        var storage = backups.offSiteStorage();
         var file = backups.named(name);
         if (file.filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
                 .isPresent()) {
             return READY;
         }
         var isAdopted = file.isEmpty()
-                && (place.isEmpty() || !backups.folder().broken().contains(name))
+                && (storage.isEmpty() || !backups.folder().broken().contains(name))
                 && backups.folder().adopt(name, known.clock().now());
-        if (isAdopted || place.isEmpty()) {
+        if (isAdopted || storage.isEmpty()) {
             return READY;
         }
         var copies = known.list(calls, PlaceCalls.SHORT, brake);
@@ -110,7 +110,8 @@ final class Supply {
         } else if (!copies.isEmpty() && file.isEmpty()) {
             return refusal(
                     "There is no usable snapshot `" + name + "` in "
-                            + backups.folder().path() + " or in " + place.get().name() + ".",
+                            + backups.folder().path() + " or in "
+                            + storage.get().name() + ".",
                     newestCopies() + " Ask again with one of these names, or with `latest`.");
         }
         return READY;
@@ -125,9 +126,9 @@ final class Supply {
     }
 
     private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {
-        var place = backups.secondPlace().orElseThrow();
+        var storage = backups.storage();
         var name = copy.fileName();
-        if (!place.canOpen()) {
+        if (!storage.canOpen()) {
             throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
         backups.needRoom(copy.bytes());
@@ -136,9 +137,9 @@ final class Supply {
         }
         try {
             meanwhile.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
-                    + place.name() + ". The plan follows.");
+                    + storage.name() + ". The plan follows.");
             calls.call(PlaceCalls.toTransfer(copy), brake, watched -> {
-                try (var bytes = place.open(name, watched)) {
+                try (var bytes = storage.open(name, watched)) {
                     backups.folder()
                             .receive(copy.with(copy.provenance().fetched()), bytes, backups.keepingRoom(0, watched));
                 }
@@ -150,7 +151,7 @@ final class Supply {
         } finally {
             fetching.remove(name);
         }
-        LOG.info("fetched {} from {}", name, place.name());
+        LOG.info("fetched {} from {}", name, storage.name());
         try {
             for (var file : backups.named(name).stream().toList()) {
                 known.countKeys(file, briefly());

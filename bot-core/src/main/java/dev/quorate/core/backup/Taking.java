@@ -24,14 +24,14 @@ final class Taking {
     private final Backups backups;
     private final Clock clock;
     private final KnownSnapshots known;
-    private final Told told;
+    private final Told notifier;
 
     /// Each failure moves on to the next member, so that one sick member does not stop the schedule.
     private int failures;
 
-    Taking(KnownSnapshots known, Told told) {
+    Taking(KnownSnapshots known, Told notifier) {
         this.known = known;
-        this.told = told;
+        this.notifier = notifier;
         backups = known.backups();
         clock = known.clock();
     }
@@ -65,7 +65,7 @@ final class Taking {
         var saved = save(endpoint, backups.keepingRoom(bytes, brake));
         known.update(saved, noted -> known.afterAllCopies(noted).scheduled(hash).compared(chosen.agreement()));
         failures = 0;
-        told.compared(chosen);
+        notifier.compared(chosen);
         return saved;
     }
 
@@ -80,7 +80,7 @@ final class Taking {
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " was gone";
             known.update(last, noted -> noted.heldBecause(why));
-            told.say(told.text().held(last.with(last.provenance().heldBecause(why))));
+            notifier.say(notifier.text().held(last.with(last.provenance().heldBecause(why))));
         }
     }
 

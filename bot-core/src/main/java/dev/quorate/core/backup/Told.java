@@ -33,7 +33,7 @@ final class Told {
         // A restart ends no fault.
         for (var fault : ScheduleState.Fault.values()) {
             var start = fault == ScheduleState.Fault.COPY
-                    ? known.backups().secondPlace().map(place -> place.name() + ": ")
+                    ? known.backups().offSiteStorage().map(place -> place.name() + ": ")
                     : Optional.of("");
             known.setFault(
                     fault,

@@ -34,8 +34,8 @@ final class Upkeep {
     private final Schedule schedule;
     private final Clock clock;
     private final Supplier<Set<String>> inUse;
-    private final Told told;
-    private final Taking taking;
+    private final Told notifier;
+    private final Taking taker;
     private volatile Duration next;
     private volatile Duration due;
     private Optional<Duration> failingSince = Optional.empty();
@@ -43,14 +43,14 @@ final class Upkeep {
     /// The time of the snapshot that was last read again.
     private Instant reread = Instant.MAX;
 
-    Upkeep(KnownSnapshots known, Schedule schedule, Supplier<Set<String>> inUse, Told told) {
+    Upkeep(KnownSnapshots known, Schedule schedule, Supplier<Set<String>> inUse, Told notifier) {
         this.known = known;
         this.schedule = schedule;
         this.inUse = inUse;
-        this.told = told;
+        this.notifier = notifier;
         backups = known.backups();
         clock = known.clock();
-        taking = new Taking(known, told);
+        taker = new Taking(known, notifier);
         next = clock.elapsed();
         due = clock.elapsed();
     }
@@ -63,7 +63,8 @@ final class Upkeep {
     void tellIfOverdue(Duration busySince) {
         var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
         if (late.compareTo(BUSY) > 0) {
-            told.fault(ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
+            notifier.fault(
+                    ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
         }
     }
 
@@ -84,12 +85,12 @@ final class Upkeep {
             }
             hold();
             prune(brake);
-            told.recovered(ScheduleState.Fault.FOLDER, told.text().kept());
+            notifier.recovered(ScheduleState.Fault.FOLDER, notifier.text().kept());
         } catch (Brake.GaveWay e) {
             LOG.debug("the snapshots of {} wait: {}", backups.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retry();
-            told.fault(ScheduleState.Fault.FOLDER, Causes.clause(e));
+            notifier.fault(ScheduleState.Fault.FOLDER, Causes.clause(e));
         }
         next = failingSince.isPresent()
                 ? clock.elapsed().plus(schedule.retry())
@@ -114,11 +115,11 @@ final class Upkeep {
                 backups.folder().sweep(backups.prefix());
                 isSwept = true;
             }
-            var taken = taking.take(brake);
+            var taken = taker.take(brake);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             due = clock.elapsed().plus(schedule.every());
-            told.recovered(ScheduleState.Fault.LATE, told.text().taken(taken));
+            notifier.recovered(ScheduleState.Fault.LATE, notifier.text().taken(taken));
             return true;
         } catch (IOException e) {
             LOG.info("no snapshot of {} yet: {}", backups.cluster(), Causes.clause(e));
@@ -127,7 +128,7 @@ final class Upkeep {
             var late = Collections.max(
                     List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
             if (late.compareTo(schedule.grace()) >= 0 && !(e instanceof Keeper.Ended)) {
-                told.fault(ScheduleState.Fault.LATE, Causes.clause(e));
+                notifier.fault(ScheduleState.Fault.LATE, Causes.clause(e));
             }
             return false;
         }
@@ -136,30 +137,30 @@ final class Upkeep {
     /// Drills the newest snapshot without a proof. Returns whether more are waiting.
     private boolean prove(Brake brake) throws IOException {
         for (var name : backups.folder().broken()) {
-            told.raise("broken " + name, told.text().damaged(name, "its size has changed"));
+            notifier.raise("broken " + name, notifier.text().damaged(name, "its size has changed"));
         }
         for (var snapshot : known.onDisk().sound().toList()) {
             if (backups.folder().hasChanged(snapshot)) {
                 reread(snapshot, brake);
             }
         }
-        var proving = new Proving(backups, clock);
-        proving.suspension().ifPresent(told::suspended);
+        var verifier = new Proving(backups, clock);
+        verifier.suspension().ifPresent(notifier::suspended);
         var all = known.onDisk().all();
         var waiting = all.stream().filter(one -> one.proof().isEmpty()).toList();
         if (waiting.isEmpty()) {
             return false;
         }
         var snapshot = waiting.getFirst();
-        var verdict = proving.of(snapshot, brake);
+        var verdict = verifier.of(snapshot, brake);
         note(snapshot, verdict.proof());
         known.setFault(ScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
-        verdict.hindrance().ifPresent(why -> told.fault(ScheduleState.Fault.RESTORE_TEST, why));
+        verdict.hindrance().ifPresent(why -> notifier.fault(ScheduleState.Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
-            told.recovered(ScheduleState.Fault.RESTORE_TEST, told.text().drilled(snapshot));
+            notifier.recovered(ScheduleState.Fault.RESTORE_TEST, notifier.text().drilled(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
-            told.clear(DAMAGED, told.text().sound(snapshot, verdict.proof()));
+            notifier.clear(DAMAGED, notifier.text().sound(snapshot, verdict.proof()));
         }
         return waiting.size() > 1;
     }
@@ -168,7 +169,7 @@ final class Upkeep {
         known.update(snapshot, noted -> noted.with(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
-            told.raise(DAMAGED, told.text().damaged(snapshot.fileName(), proof.detail()));
+            notifier.raise(DAMAGED, notifier.text().damaged(snapshot.fileName(), proof.detail()));
         }
     }
 
@@ -195,7 +196,7 @@ final class Upkeep {
     }
 
     private void reread(Snapshot snapshot, Brake brake) throws IOException {
-        var damage = backups.drill().damage(snapshot, brake);
+        var damage = backups.tester().damage(snapshot, brake);
         if (damage.isPresent()) {
             noteDamage(snapshot, damage.get());
         } else {
@@ -220,7 +221,7 @@ final class Upkeep {
                             .keysLost()
                             .map(losses::add)
                             .orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
-                told.say(told.text().held(found));
+                notifier.say(notifier.text().held(found));
             }
         }
     }

@@ -9,7 +9,6 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Watch;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
         }
         var person = people.whois(incoming.account());
         if (person.isEmpty()) {
-            notifier.refuse(incoming, UnknownAccounts.refusal(incoming.account()));
+            notifier.refuse(incoming, Refusals.unknownAccount(incoming.account()));
         } else if (ack.cluster().isPresent() && rooms.find(incoming, ack.cluster()) instanceof Rooms.No(var refusal)) {
             notifier.refuse(incoming, refusal);
         } else if (meant.stream().map(one -> one.opened().cluster()).distinct().count() > 1) {
@@ -66,7 +65,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
                 .collect(Collectors.joining("\n"));
         notifier.offer(
                 incoming.place(),
-                new Notice.Refused(new Refusal("I did nothing.", "Incidents are open on several clusters.", lines)),
+                new Notice.Refused(Refusals.nothingDone("Incidents are open on several clusters.", lines)),
                 CommandButton.each(
                         offered.stream().map(Acknowledgements::command).toList()));
     }
@@ -83,7 +82,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
         var event = new IncidentEvent.Acknowledged(
                 person, incoming.account().toString(), ack.note().orElse(""));
         if (event.note().isEmpty() && !meant.isEmpty() && meant.stream().allMatch(one -> isTakenBy(person, one))) {
-            notifier.tell(incoming.place(), new Notice.Answered("You are on it already.", Notice.Audience.ASKER));
+            notifier.answerAsker(incoming, "You are on it already.");
             return;
         }
         var taken = meant.stream()
@@ -97,14 +96,13 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
         var text = taken.stream().map(before -> sentence(person, before)).collect(Collectors.joining("\n"))
                 + "\nI call again only for a new fault."
                 + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
-        notifier.tell(incoming.place(), new Notice.Answered(text));
         var opened = taken.getFirst().opened();
         var cluster =
                 Optional.of(opened.cluster()).filter(name -> !name.isEmpty()).map(ClusterName::new);
-        cluster.flatMap(rooms::queue).stream()
-                .flatMap(queue -> queue.cluster().inventory().rooms().stream())
-                .filter(room -> !room.equals(incoming.place().room()))
-                .forEach(room -> notifier.tell(new Place(room, ""), new Notice.Answered(text)));
+        var ownRooms = cluster.flatMap(rooms::queue)
+                .map(queue -> queue.inventory().rooms())
+                .orElse(List.of());
+        notifier.answerInAllRooms(incoming, ownRooms, text);
         cluster.ifPresent(watch::lookSoon);
     }
 
@@ -127,8 +125,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
     }
 
     private static Refusal nothingOpen(Optional<String> word) {
-        return new Refusal(
-                "I did nothing.",
+        return Refusals.nothingDone(
                 word.map(name -> "No incident is open for `" + name + "` here.").orElse("No incident is open here."),
                 "Say `history` for the last incidents, or `diagnose` to see how the cluster is.");
     }

@@ -23,10 +23,7 @@ import java.util.Optional;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
 /// and lets no action that can start etcd through without the gate.
-final class ActionExecutor {
-    private final Watched cluster;
-
-    private final Gate gate;
+record ActionExecutor(Watched cluster, Gate gate) {
 
     interface Gate {
         /// Returns the verdict that keeps the action from running now, if there is one. `current` is the look that the
@@ -38,11 +35,6 @@ final class ActionExecutor {
         default boolean needsMask(Action.Starts start) {
             return false;
         }
-    }
-
-    ActionExecutor(Watched cluster, Gate gate) {
-        this.cluster = cluster;
-        this.gate = gate;
     }
 
     sealed interface Result {}

@@ -27,7 +27,7 @@ final class AdvicePlanner implements Planner {
     }
 
     /// The second sample of a diagnosis has the time of the first, so nothing is read for it again.
-    private record Reading(String runbook, Instant look) {}
+    private record Reading(String runbook, Instant observedAt) {}
 
     private final List<Runbook> runbooks;
     private final Inventory cluster;

@@ -32,52 +32,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Answers to questions. They change nothing and work while a run is under way.
-final class Answers {
-
-    private final Grammar grammar;
-    private final Rooms rooms;
-    private final Ledger ledger;
-    private final Notifier notifier;
-    private final People people;
-    private final Policy policy;
-    private final Clock clock;
-    private final Watch watch;
-    private final PageLinks page;
-    private final IncidentLookup incidents;
-
-    Answers(
-            Grammar grammar,
-            Rooms rooms,
-            Ledger ledger,
-            Notifier notifier,
-            People people,
-            Policy policy,
-            Clock clock,
-            Watch watch,
-            PageLinks page,
-            IncidentLookup incidents) {
-        this.incidents = incidents;
-        this.watch = watch;
-        this.page = page;
-        this.grammar = grammar;
-        this.rooms = rooms;
-        this.ledger = ledger;
-        this.notifier = notifier;
-        this.people = people;
-        this.policy = policy;
-        this.clock = clock;
-    }
+record Answers(
+        Grammar grammar,
+        Rooms rooms,
+        Ledger recorder,
+        Notifier notifier,
+        People people,
+        Policy policy,
+        Clock clock,
+        Watch watch,
+        PageLinks page,
+        IncidentLookup incidents) {
 
     void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         switch (question.kind()) {
-            case HELP -> whisper(incoming, grammar.help(question.word()));
-            case WHOAMI -> whisper(incoming, whoami(incoming.account()));
-            case CLUSTERS -> say(incoming, clusters(incoming), List.of());
+            case HELP -> notifier.answerAsker(incoming, grammar.help(question.word()));
+            case WHOAMI -> notifier.answerAsker(incoming, whoami(incoming.account()));
+            case CLUSTERS -> notifier.answerInRoom(incoming, clusters(incoming));
             case STATUS, BRIEF -> open(incoming, question);
 
             case HISTORY -> history(incoming, question);
             case APPROVERS ->
-                whisper(
+                notifier.answerAsker(
                         incoming,
                         ApproversText.of(
                                 policy,
@@ -94,26 +70,21 @@ final class Answers {
         notifier.tell(incoming.place(), new Notice.Answered(text), times);
     }
 
-    private void whisper(Incoming incoming, String text) {
-        notifier.tell(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER));
-    }
-
     /// Answers `status` or `brief` for the named cluster, or for all that are bound to this room.
     private void open(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         if (question.cluster().isPresent()
                 && rooms.find(incoming, question.cluster()) instanceof Rooms.No(var refusal)) {
-            notifier.tell(incoming.place(), new Notice.Refused(refusal));
+            notifier.refuseInRoom(incoming, refusal);
             return;
         }
         var here = rooms.in(incoming, question.cluster());
         var word = question.word();
-        var runs = of(here, word.isEmpty() ? ledger.open() : named(word));
+        var runs = of(here, word.isEmpty() ? recorder.open() : named(word));
         if (runs.isEmpty() && !word.isEmpty()) {
             var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
-            say(
+            notifier.answerInRoom(
                     incoming,
-                    incidents.named(incoming, word).map(IncidentSummary::brief).orElse(unknown),
-                    List.of());
+                    incidents.named(incoming, word).map(IncidentSummary::brief).orElse(unknown));
         } else if (question.kind() == ParsedCommand.Kind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             say(incoming, status(runs, here) + (word.isEmpty() ? remarks(here) : ""), times);
@@ -127,15 +98,13 @@ final class Answers {
             case Rooms.No(var refusal) ->
                 notifier.offer(incoming.place(), new Notice.Refused(refusal), rooms.onEach(incoming, "history"));
             case Rooms.One(var queue) -> {
-                var all = ledger.journal().runs(queue.name());
+                var all = recorder.journal().runs(queue.name());
                 var newest = all.stream()
                         .limit(HistoryText.MOST)
-                        .map(ledger::progress)
+                        .map(recorder::progress)
                         .toList();
-                say(
-                        incoming,
-                        HistoryText.of(queue.name(), incidents.newest(incoming, queue.name()), newest, all.size()),
-                        List.of());
+                var past = incidents.newest(incoming, queue.name());
+                notifier.answerInRoom(incoming, HistoryText.of(queue.name(), past, newest, all.size()));
             }
         }
     }
@@ -143,31 +112,26 @@ final class Answers {
     private void upgrade(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         var to = Release.of(question.word());
         if (to.isEmpty()) {
-            notifier.tell(incoming.place(), new Notice.Refused(noVersion(question.word()), Notice.Audience.ASKER));
+            var why = "`" + question.word() + "` is not a version of etcd.";
+            notifier.refuseToAsker(
+                    incoming, new Refusal("I checked nothing.", why, "Say `check upgrade 3.6`, for example."));
             return;
         }
         switch (rooms.find(incoming, question.cluster())) {
-            case Rooms.No(var refusal) -> notifier.tell(incoming.place(), new Notice.Refused(refusal));
+            case Rooms.No(var refusal) -> notifier.refuseInRoom(incoming, refusal);
             case Rooms.One(var queue) -> {
                 var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
                 var answer = new UpgradeLook(queue.cluster().etcd())
-                        .checkUpgrade(seen, to.get(), text -> whisper(incoming, text));
+                        .checkUpgrade(seen, to.get(), text -> notifier.answerAsker(incoming, text));
                 say(incoming, UpgradeText.of(seen, to.get(), answer), List.of(seen.at()));
             }
         }
     }
 
-    private static Refusal noVersion(String word) {
-        return new Refusal(
-                "I checked nothing.",
-                "`" + word + "` is not a version of etcd.",
-                "Say `check upgrade 3.6`, for example.");
-    }
-
     private String whoami(People.Account account) {
         return people.whois(account)
                 .map(person -> account + " is " + person.name() + groups(person))
-                .orElseGet(() -> UnknownAccounts.refusal(account).text());
+                .orElseGet(() -> Refusals.unknownAccount(account).text());
     }
 
     private static String groups(Person person) {
@@ -183,7 +147,7 @@ final class Answers {
                         + "` to a cluster's `rooms`, or go to its room."
                 : here.stream()
                         .map(queue -> queue.name() + ": "
-                                + queue.cluster().inventory().endpoints().stream()
+                                + queue.inventory().endpoints().stream()
                                         .map(Object::toString)
                                         .collect(Collectors.joining(", ")))
                         .collect(Collectors.joining("\n"));
@@ -248,7 +212,7 @@ final class Answers {
                         + "Say `diagnose` to see how the cluster is.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
-            var entries = ledger.journal().entries(run.run());
+            var entries = recorder.entries(run.run());
             texts.add(BriefText.of(run, entries));
             times.addAll(List.of(BriefText.seenAt(run, entries), run.request().expires()));
         }
@@ -264,12 +228,12 @@ final class Answers {
 
     /// Finds open runs by digest or id, and closed ones by their id or its last part.
     private List<Progress> named(String word) {
-        var open = ledger.named(word);
+        var open = recorder.named(word);
         return open.isEmpty()
-                ? ledger.journal().runs().stream()
+                ? recorder.journal().runs().stream()
                         .filter(run -> run.value().equals(word) || run.value().contains("-" + word))
                         .limit(1)
-                        .map(ledger::progress)
+                        .map(recorder::progress)
                         .toList()
                 : open;
     }

@@ -23,16 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /// Collects fresh facts for each Eligibility check. Between a vote and its effect, accounts are closed, people change
 /// groups, messages are deleted, and the configuration is edited. A person who cannot be looked up decides nothing.
-final class ApproverCheck {
+record ApproverCheck(People people, Notifier notifier) {
     private static final Logger LOG = LoggerFactory.getLogger(ApproverCheck.class);
-
-    private final People people;
-    private final Notifier notifier;
-
-    ApproverCheck(People people, Notifier notifier) {
-        this.people = people;
-        this.notifier = notifier;
-    }
 
     /// Returns why this account may not decide right now. May take seconds, so no lock is held meanwhile.
     Optional<Refusal> refusalFor(People.Account account, Place place) {
@@ -127,11 +119,13 @@ final class ApproverCheck {
     Facts known(Progress run) {
         var voters = new HashMap<String, Standing>();
         run.votes()
-                .forEach(vote -> voters.put(
-                        vote.account(),
-                        new Standing(
-                                people.whois(People.Account.of(vote.account())), Optional.empty(), Optional.empty())));
-        return new Facts(new Standing(askerNow(run.request()), Optional.empty(), Optional.empty()), voters);
+                .forEach(vote ->
+                        voters.put(vote.account(), withoutLookup(people.whois(People.Account.of(vote.account())))));
+        return new Facts(withoutLookup(askerNow(run.request())), voters);
+    }
+
+    private static Standing withoutLookup(Optional<Person> person) {
+        return new Standing(person, Optional.empty(), Optional.empty());
     }
 
     /// The asker was looked up when they asked. They are looked up again only if their chat is among `chats`, which
@@ -142,7 +136,7 @@ final class ApproverCheck {
                 .map(People.Account::of)
                 .toList();
         if (person.isEmpty() || accounts.isEmpty() || run.touched()) {
-            return new Standing(person, Optional.empty(), Optional.empty());
+            return withoutLookup(person);
         }
         var asked = accounts.getFirst();
         return new Standing(

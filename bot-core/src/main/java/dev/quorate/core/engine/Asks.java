@@ -6,12 +6,14 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -27,6 +29,7 @@ import dev.quorate.core.run.RunState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
@@ -34,10 +37,10 @@ record Asks(
         Planning planning,
         Rooms rooms,
         Doubles duplicates,
-        Ledger ledger,
+        Ledger recorder,
         Notifier notifier,
         EndpointChooser endpointChooser,
-        NamedSnapshots snapshots,
+        Supplier<SnapshotSupply> snapshots,
         People people,
         Policy policy,
         Store store,
@@ -46,11 +49,11 @@ record Asks(
     void ask(Incoming incoming, ParsedCommand.Wanted wanted) throws InterruptedException {
         var person = people.whois(incoming.account());
         if (person.isEmpty() && !wanted.preview()) {
-            notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
+            notifier.refuseToAsker(incoming, Refusals.unknownAccount(incoming.account()));
             return;
         }
         switch (rooms.find(incoming, wanted.cluster())) {
-            case Rooms.No(var refusal) -> tell(incoming, refusal);
+            case Rooms.No(var refusal) -> notifier.refuseInRoom(incoming, refusal);
             case Rooms.One(var queue) -> ask(incoming, wanted, person, queue);
         }
     }
@@ -59,16 +62,16 @@ record Asks(
             throws InterruptedException {
         var taken = wanted.preview() ? Optional.<Refusal>empty() : queue.closed();
         if (taken.isPresent()) {
-            tell(incoming, taken.get());
+            notifier.refuseInRoom(incoming, taken.get());
             return;
         }
-        var supplied = snapshots.obtain(incoming, wanted, queue.name(), person.isPresent());
+        var supplied = obtainSnapshot(incoming, wanted, queue.name(), person.isPresent());
         if (supplied instanceof SnapshotSupply.Failed(var refusal)) {
-            tell(incoming, refusal);
+            notifier.refuseInRoom(incoming, refusal);
             return;
         }
         var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue);
-        var denials = new EarlierDenials(ledger, clock);
+        var denials = new EarlierDenials(recorder, clock);
         switch (supplied.on(attempt.planned())) {
             case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
@@ -76,8 +79,23 @@ record Asks(
         }
     }
 
+    /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
+    /// nothing. A script takes the first answer for the last, so it is told no progress.
+    private SnapshotSupply.Result obtainSnapshot(
+            Incoming incoming, ParsedCommand.Wanted wanted, ClusterName cluster, boolean isKnown)
+            throws InterruptedException {
+        if (!(wanted.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
+            return new SnapshotSupply.Ready(List.of());
+        }
+        return snapshots.get().obtain(cluster, word, text -> {
+            if (!notifier.isLive(incoming.place())) {
+                notifier.answerInRoom(incoming, text);
+            }
+        });
+    }
+
     private synchronized void propose(Incoming incoming, Plan plan, RunQueue queue) {
-        ledger.open(queue.name()).stream()
+        recorder.open(queue.name()).stream()
                 .filter(run -> run.state() == RunState.WAITING
                         && run.request().isOpen(clock.now())
                         && isSame(run.request().plan(), plan))
@@ -87,7 +105,7 @@ record Asks(
                 .ifPresentOrElse(
                         run -> notifier.tell(
                                 incoming.place(), new Notice.AlreadyAsked(Card.of(run, endpointChooser.via(run)))),
-                        () -> ledger.propose(request(plan, incoming), incoming.place(), mirrors(queue, incoming)));
+                        () -> recorder.propose(request(plan, incoming), incoming.place(), mirrors(queue, incoming)));
     }
 
     /// Compares the titles, which name the member however it was typed, and the fingerprints: a plan for a cluster
@@ -98,7 +116,7 @@ record Asks(
 
     private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
 
-        var seen = OpenRuns.in(look, ledger);
+        var seen = OpenRuns.in(look, recorder);
         var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
         var advice = advisor.advice();
         var findings = advice.findings().stream()
@@ -121,8 +139,8 @@ record Asks(
                 return new RequestPlanner.Attempt(busy.get(), seen);
             }
         }
-        var withPast = new FurthestSeen(store.sightings(), ledger.lineages())
-                .in(seen.with(snapshots.state(queue.name())), queue.cluster().inventory());
+        var withPast = new FurthestSeen(store.sightings(), recorder.lineages())
+                .in(seen.with(snapshots.get().state(queue.name())), queue.inventory());
         return planner.plan(wanted, asker, seen, withPast);
     }
 
@@ -150,9 +168,5 @@ record Asks(
                 .distinct()
                 .toList();
         return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
-    }
-
-    private void tell(Incoming incoming, Refusal refusal) {
-        notifier.tell(incoming.place(), new Notice.Refused(refusal));
     }
 }

@@ -11,14 +11,7 @@ import java.util.List;
 
 /// Sends the record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are written
 /// together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers it.
-final class CheckpointSender {
-    private final Witness witness;
-    private final Notifier notifier;
-
-    CheckpointSender(Witness witness, Notifier notifier) {
-        this.witness = witness;
-        this.notifier = notifier;
-    }
+record CheckpointSender(Witness witness, Notifier notifier) {
 
     /// Returns the notices for this checkpoint; none while the run continues.
     List<Notice> notices(Progress now, Checkpoint sealed) {

@@ -15,16 +15,7 @@ import java.util.stream.Stream;
 
 /// Suggests values while a user fills in a field. Uses only the configuration, the open runs and the latest look, so
 /// that typing never waits for an endpoint.
-final class Completion {
-    private final Grammar grammar;
-    private final Rooms rooms;
-    private final Ledger ledger;
-
-    Completion(Grammar grammar, Rooms rooms, Ledger ledger) {
-        this.grammar = grammar;
-        this.rooms = rooms;
-        this.ledger = ledger;
-    }
+record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
 
     /// Returns candidates only from this room's clusters, or from the one that is filled in on the same form.
     List<Candidate> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
@@ -78,7 +69,7 @@ final class Completion {
     private static Stream<Candidate> members(RunQueue queue) {
         var members = queue.lastMembers();
         return members.isEmpty()
-                ? queue.cluster().inventory().endpoints().stream()
+                ? queue.inventory().endpoints().stream()
                         .map(endpoint -> Candidate.of(endpoint.address().value()))
                 : members.stream().map(member -> candidate(member, members));
     }
@@ -100,14 +91,14 @@ final class Completion {
 
     /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.
     private static Stream<Candidate> freeHosts(RunQueue queue) {
-        var hosts = queue.cluster().inventory().hosts();
+        var hosts = queue.inventory().hosts();
         return Stream.concat(
-                hosts.stream().filter(host -> isFree(queue, host)).map(host -> Candidate.of(host.value())),
+                spares(queue),
                 hosts.stream().filter(host -> !isFree(queue, host)).map(host -> Candidate.of(host.value())));
     }
 
     private static Stream<Candidate> spares(RunQueue queue) {
-        return queue.cluster().inventory().hosts().stream()
+        return queue.inventory().hosts().stream()
                 .filter(host -> isFree(queue, host))
                 .map(host -> Candidate.of(host.value()));
     }
@@ -117,7 +108,7 @@ final class Completion {
     }
 
     private Stream<Candidate> runs(RunQueue queue) {
-        return ledger.open(queue.name()).stream().map(Completion::run);
+        return recorder.open(queue.name()).stream().map(Completion::run);
     }
 
     private static Candidate run(Progress run) {

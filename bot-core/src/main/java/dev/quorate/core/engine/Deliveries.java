@@ -2,7 +2,6 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
@@ -107,8 +106,7 @@ final class Deliveries {
         if (inbox.begin(incoming)) {
             end(
                     incoming,
-                    new Notice.Refused(new Refusal(
-                            "I did nothing.",
+                    new Notice.Refused(Refusals.nothingDone(
                             "The active bot stopped before it handled `" + Escaped.line(incoming.text()) + "`.",
                             "Say it again if you still mean it.")));
         }

@@ -25,7 +25,12 @@ import java.util.stream.Stream;
 ///
 /// - `mayAct`: false if the run is to leave everything as it is
 record DependentsAfterAbort(
-        Progress progress, BooleanSupplier mayAct, Ledger ledger, Looks looks, ActionExecutor executor, Clock clock) {
+        Progress progress,
+        BooleanSupplier mayAct,
+        Ledger recorder,
+        Looks observer,
+        ActionExecutor executor,
+        Clock clock) {
     /// The cluster takes no other plan meanwhile, so this is shorter than a step's wait.
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -48,7 +53,7 @@ record DependentsAfterAbort(
         var host = planned.host();
         var units = Stream.concat(planned.units().stream(), planned.onlyAfterAbort().stream())
                 .toList();
-        var seen = looks.atAll();
+        var seen = observer.atAll();
         var etcd = seen.unit(host);
         if (etcd.isEmpty()) {
             return " I could not check " + String.join(", ", units) + " on " + host + ".";
@@ -62,10 +67,10 @@ record DependentsAfterAbort(
                     "starting " + String.join(", ", units),
                     new Action.StartDependents(host, units, List.of()),
                     seen);
-            seen = looks.atAll();
+            seen = observer.atAll();
             while (isSent && !check.missing(seen).isEmpty() && wait.more()) {
                 wait.pause();
-                seen = looks.atAll();
+                seen = observer.atAll();
             }
         }
         var missing = check.missing(seen);
@@ -88,7 +93,7 @@ record DependentsAfterAbort(
             return "";
         }
         return act(mark, "masking " + unit, new Action.Fence(host, unit), seen)
-                        && new HostCheck.Fenced(host, unit).on(looks.atAll()) instanceof Verdict.Holds
+                        && new HostCheck.Fenced(host, unit).on(observer.atAll()) instanceof Verdict.Holds
                 ? " I masked " + unit + " there, because a restart of " + starting + " would start it."
                 : " A restart of " + starting + " would start etcd there, even if that is not safe.";
     }
@@ -97,7 +102,7 @@ record DependentsAfterAbort(
         if (!mayAct.getAsBoolean() || !isUnchanged("machine/" + action.host(), seen)) {
             return false;
         }
-        ledger.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
+        recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
         return executor.on(mark, List.of(action), seen, plan().focus(), PATIENCE, _ -> true)
                         instanceof ActionExecutor.Sent(var acted)
                 && !(acted.outcome() instanceof Outcome.Refused);

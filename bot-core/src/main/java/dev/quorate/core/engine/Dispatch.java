@@ -1,7 +1,6 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
@@ -11,48 +10,20 @@ import org.slf4j.LoggerFactory;
 
 /// Parses a message and routes it to its handler. A bug in a handler aborts only that answer, and the user is
 /// notified.
-final class Dispatch {
+record Dispatch(
+        Guide guide,
+        Notifier notifier,
+        MessageFilter filter,
+        ApproverCheck approvers,
+        Answers botQuestions,
+        Inquiries clusterQuestions,
+        Asks planRequests,
+        Rechecks rechecks,
+        Votes votes,
+        Orders runControl,
+        Quieting quieting,
+        Acknowledgements acks) {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
-
-    private final Guide guide;
-    private final Notifier notifier;
-    private final MessageFilter filter;
-    private final ApproverCheck approverCheck;
-    private final Answers answers;
-    private final Inquiries inquiries;
-    private final Asks asks;
-    private final Rechecks rechecks;
-    private final Votes votes;
-    private final Orders orders;
-    private final Quieting quieting;
-    private final Acknowledgements acknowledgements;
-
-    Dispatch(
-            Guide guide,
-            Notifier notifier,
-            MessageFilter filter,
-            ApproverCheck approverCheck,
-            Answers answers,
-            Inquiries inquiries,
-            Asks asks,
-            Rechecks rechecks,
-            Votes votes,
-            Orders orders,
-            Quieting quieting,
-            Acknowledgements acknowledgements) {
-        this.guide = guide;
-        this.notifier = notifier;
-        this.filter = filter;
-        this.approverCheck = approverCheck;
-        this.answers = answers;
-        this.inquiries = inquiries;
-        this.asks = asks;
-        this.rechecks = rechecks;
-        this.votes = votes;
-        this.orders = orders;
-        this.quieting = quieting;
-        this.acknowledgements = acknowledgements;
-    }
 
     ReplayPolicy counts(Incoming incoming) {
         return ReplayPolicy.of(guide.grammar(), incoming);
@@ -70,14 +41,14 @@ final class Dispatch {
     boolean stopsRun(Incoming incoming) {
         return parse(incoming) instanceof ParsedCommand.Control control
                 && control.order() == ParsedCommand.Order.STOP
-                && orders.goesOn(incoming, control);
+                && runControl.goesOn(incoming, control);
     }
 
     /// Like `stopsRun`, if the record shows neither that the interrupted stop arrived nor that another order applies.
     boolean missesStop(Incoming incoming) {
         return stopsRun(incoming)
                 && parse(incoming) instanceof ParsedCommand.Control control
-                && !orders.hasMovedOn(incoming, control);
+                && !runControl.hasMovedOn(incoming, control);
     }
 
     private ParsedCommand parse(Incoming incoming) {
@@ -94,7 +65,7 @@ final class Dispatch {
             var parsed = meant.get();
             var objection = filter.objection(incoming, parsed).or(() -> refusalFor(incoming, parsed));
             if (objection.isPresent()) {
-                notifier.tell(incoming.place(), objection.get());
+                notifier.refuseToAsker(incoming, objection.get());
             } else {
                 dispatch(incoming, parsed);
             }
@@ -112,29 +83,25 @@ final class Dispatch {
     }
 
     /// Votes and orders do their own account lookup. `stop` gets none, because it must be quick.
-    private Optional<Notice> refusalFor(Incoming incoming, ParsedCommand parsed) {
+    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
             case ParsedCommand.Question _,
                     ParsedCommand.Inquiry _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Ack _,
-                    ParsedCommand.Objection _ -> refused(notifier.refusalFor(incoming.place()));
+                    ParsedCommand.Objection _ -> notifier.refusalFor(incoming.place());
             case ParsedCommand.Wanted wanted ->
-                refused(notifier.refusalFor(incoming.place())
+                notifier.refusalFor(incoming.place())
                         .or(() -> wanted.preview()
                                 ? Optional.empty()
-                                : approverCheck.refusalForAsker(incoming.account(), incoming.place())));
+                                : approvers.refusalForAsker(incoming.account(), incoming.place()));
             case ParsedCommand.NotUnderstood _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,
                     ParsedCommand.Withdraw _,
                     ParsedCommand.Control _ -> Optional.empty();
         };
-    }
-
-    private static Optional<Notice> refused(Optional<Refusal> doubt) {
-        return doubt.map(no -> new Notice.Refused(no, Notice.Audience.ASKER));
     }
 
     private void dispatch(Incoming incoming, ParsedCommand parsed) throws InterruptedException {
@@ -144,20 +111,16 @@ final class Dispatch {
             case ParsedCommand.Question(var kind, _, var word)
             when kind == ParsedCommand.Kind.HELP && word.isEmpty() && incoming.manner() != Incoming.Manner.PRIVATE ->
                 guide.help(incoming);
-            case ParsedCommand.Question question -> answers.answer(incoming, question);
-            case ParsedCommand.Inquiry inquiry -> inquiries.answer(incoming, inquiry);
-            case ParsedCommand.Wanted wanted -> asks.ask(incoming, wanted);
+            case ParsedCommand.Question question -> botQuestions.answer(incoming, question);
+            case ParsedCommand.Inquiry inquiry -> clusterQuestions.answer(incoming, inquiry);
+            case ParsedCommand.Wanted wanted -> planRequests.ask(incoming, wanted);
             case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);
             case ParsedCommand.Approve approve -> votes.approve(incoming, approve);
             case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
             case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
             case ParsedCommand.Quiet quiet -> quieting.answer(incoming, quiet);
-            case ParsedCommand.Ack ack -> acknowledgements.answer(incoming, ack);
-            case ParsedCommand.Control control -> orders.order(incoming, control);
+            case ParsedCommand.Ack ack -> acks.answer(incoming, ack);
+            case ParsedCommand.Control control -> runControl.order(incoming, control);
         }
-    }
-
-    void refuse(Incoming incoming, Refusal refusal) {
-        notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 }

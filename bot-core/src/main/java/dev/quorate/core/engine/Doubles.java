@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 /// forgetting, as at a restart, can only make a run wait.
 final class Doubles {
     private final Rooms rooms;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Overlaps overlaps;
     private final Map<Set<ClusterName>, Overlap> known = new ConcurrentHashMap<>();
 
-    Doubles(Rooms rooms, Ledger ledger, Clock clock) {
+    Doubles(Rooms rooms, Ledger recorder, Clock clock) {
         this.rooms = rooms;
-        this.ledger = ledger;
+        this.recorder = recorder;
         this.overlaps = new Overlaps(clock);
     }
 
@@ -86,7 +86,7 @@ final class Doubles {
     }
 
     private List<Progress> alike(RunQueue queue, Fingerprint seen) {
-        return ledger.open().stream()
+        return recorder.open().stream()
                 .filter(_ -> queue.cluster().names().isConfigured())
                 .filter(run -> !entry(run).equals(queue.name()))
                 .filter(run -> mayBeOne(seen, run.request().plan()))

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Puts on a new plan who has denied the same ask, and why. Otherwise asking again would find an approver who has not
 /// heard the objection. The words are part of the plan, so a vote covers them and the record keeps them.
-record EarlierDenials(Ledger ledger, Clock clock) {
+record EarlierDenials(Ledger recorder, Clock clock) {
     private static final Duration REMEMBERED = Duration.ofDays(1);
 
     /// A plan can wait for a day before it is denied.
@@ -28,7 +28,7 @@ record EarlierDenials(Ledger ledger, Clock clock) {
     Plan on(Plan plan, String typed) {
         var repeated = RunWish.AGAIN
                 .in(typed)
-                .flatMap(digest -> ledger.recorded(digest, List.of(plan.ask().cluster())))
+                .flatMap(digest -> recorder.recorded(digest, List.of(plan.ask().cluster())))
                 .filter(run -> run.state() != RunState.DONE);
         var named = repeated.stream()
                 .flatMap(run -> Stream.concat(
@@ -44,9 +44,9 @@ record EarlierDenials(Ledger ledger, Clock clock) {
     /// Newest first. A denial is settled once the same thing has been approved and done.
     private Stream<String> recent(Plan plan) {
         var now = clock.now();
-        return ledger.journal().runs(plan.ask().cluster()).stream()
+        return recorder.journal().runs(plan.ask().cluster()).stream()
                 .limit(MOST_RUNS)
-                .map(ledger::progress)
+                .map(recorder::progress)
                 .takeWhile(run -> run.request().posted().isAfter(now.minus(OLDEST_PLAN)))
                 .filter(run -> isSame(run.request().plan(), plan))
                 .takeWhile(run -> run.state() != RunState.DONE)

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.backup.Keeper;
-import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
@@ -11,7 +11,6 @@ import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -33,9 +32,9 @@ import dev.quorate.core.watch.Watch;
 import dev.quorate.core.watch.WatchSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
@@ -58,10 +57,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Completion completion;
     private final EndpointChooser endpointChooser;
     private final Notifier notifier;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Rooms rooms;
     private final Votes votes;
-    private final NamedSnapshots snapshots;
+
     private final People people;
     private final Dispatch dispatch;
     private final Throttle throttle;
@@ -75,6 +74,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// True while the messages left over from before the start are being answered in order.
     private final AtomicBoolean catchingUp = new AtomicBoolean();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile SnapshotSupply snapshots = SnapshotSupply.NONE;
 
     public Engine(Parts parts) {
         this(parts, WatchSettings.OFF);
@@ -90,7 +90,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(parts.store().outbox(), clock);
         endpointChooser = EndpointChooser.among(parts.clusters());
-        ledger = new Ledger(
+        recorder = new Ledger(
                 parts.store().journal(),
                 notifier,
                 endpointChooser,
@@ -98,26 +98,28 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 clock);
         throttle = new Throttle(parts.rateLimit(), parts.people(), clock);
         deliveries = new Deliveries(parts.store().inbox(), notifier, clock);
-        var approverCheck = new ApproverCheck(parts.people(), notifier);
+        var approvers = new ApproverCheck(parts.people(), notifier);
         var planning = new Planning(parts.runbooks());
-        var queues = queues(parts, approverCheck, planning);
-        rooms = new Rooms(queues);
-        completion = new Completion(grammar, rooms, ledger);
+        var context = new RunContext(recorder, approvers, parts.store(), planning::of, clock, goingDown::get);
+        rooms = new Rooms(parts.clusters().stream()
+                .map(cluster -> new RunQueue(cluster, context))
+                .toList());
+        completion = new Completion(grammar, rooms, recorder);
         var expiry = new PlanExpiry(clock);
-        var doubles = new Doubles(rooms, ledger, clock);
-        votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
+        var duplicates = new Doubles(rooms, recorder, clock);
+        votes = new Votes(rooms, duplicates, recorder, notifier, parts.people(), approvers, expiry, clock);
         people = parts.people();
-        snapshots = new NamedSnapshots(notifier);
-        var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
+
         UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
-                furthest.in(
-                        seen.with(snapshots.state(seen.name())),
-                        rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
-                ledger);
+                context.revisions()
+                        .in(
+                                seen.with(snapshots.state(seen.name())),
+                                rooms.queue(seen.name()).orElseThrow().inventory()),
+                recorder);
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);
-        var incidents = new IncidentRecorder(parts.store().incidents(), ledger::open, clock);
-        ledger.onProposed(run -> {
+        var incidents = new IncidentRecorder(parts.store().incidents(), recorder::open, clock);
+        recorder.onProposed(run -> {
             incidents.addPlan(run);
             incidents.store();
         });
@@ -127,8 +129,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 watching,
                 new Surroundings(
                         remembering,
-                        snapshots::state,
-                        name -> OpenRuns.of(name, ledger),
+                        name -> snapshots.state(name),
+                        name -> OpenRuns.of(name, recorder),
                         name -> rooms.queue(name).orElseThrow().plannedEffects(),
                         planning::of,
                         notifier::tellIncident,
@@ -140,52 +142,42 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 paging);
         UnaryOperator<ClusterState> withHistory =
                 seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
-        page = new PageLinks(rooms, people, approverCheck, notifier);
+        page = new PageLinks(rooms, people, approvers, notifier);
         dispatch = new Dispatch(
-                new Guide(grammar, rooms, ledger, notifier),
+                new Guide(grammar, rooms, recorder, notifier),
                 notifier,
                 new MessageFilter(rooms, parts.people()),
-                approverCheck,
+                approvers,
                 new Answers(
                         grammar,
                         rooms,
-                        ledger,
+                        recorder,
                         notifier,
                         parts.people(),
                         parts.policy(),
                         clock,
                         watch,
                         page,
-                        new IncidentLookup(parts.store().incidents(), rooms, ledger)),
+                        new IncidentLookup(parts.store().incidents(), rooms, recorder)),
                 new Inquiries(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
                 new Asks(
                         planning,
                         rooms,
-                        doubles,
-                        ledger,
+                        duplicates,
+                        recorder,
                         notifier,
                         endpointChooser,
-                        snapshots,
+                        () -> snapshots,
                         people,
                         parts.policy(),
                         parts.store(),
                         clock),
-                new Rechecks(rooms, ledger, notifier, clock),
+                new Rechecks(rooms, recorder, notifier, clock),
                 votes,
-                new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock),
-                new Quieting(rooms, ledger, notifier, people, parts.policy(), watch, quiets, clock),
+                new Orders(rooms, recorder, notifier, parts.people(), approvers, expiry, clock),
+                new Quieting(rooms, recorder, notifier, people, parts.policy(), watch, quiets, clock),
                 new Acknowledgements(people, rooms, notifier, watch));
-        recovery = new Recovery(rooms, ledger, votes, parts.policy(), expiry, clock);
-    }
-
-    private Map<ClusterName, RunQueue> queues(Parts parts, ApproverCheck approverCheck, Planning planning) {
-        var queues = new LinkedHashMap<ClusterName, RunQueue>();
-        parts.clusters()
-                .forEach(cluster -> queues.put(
-                        cluster.inventory().name(),
-                        new RunQueue(
-                                cluster, ledger, approverCheck, parts.store(), planning::of, clock, goingDown::get)));
-        return queues;
+        recovery = new Recovery(rooms, recorder, votes, parts.policy(), expiry, clock);
     }
 
     /// Sets the chats to answer through. Call it before `recover`, which posts messages.
@@ -245,13 +237,6 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         .toList();
     }
 
-    /// Looks once at every endpoint of the first cluster, without reporting the result.
-    public void lookAtEndpoints() throws InterruptedException {
-        for (var queue : rooms.queues().stream().limit(1).toList()) {
-            new Observer(clock).observe(queue.cluster(), Purpose.POLL);
-        }
-    }
-
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A
     /// late call cannot allow a late approval, because each vote checks the time itself.
     public void tick() {
@@ -281,12 +266,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     private void slowDown(Incoming incoming, Refusal refusal) {
         LOG.warn("{} says too much at once; not all of it is heard", incoming.account());
-        threads.execute(() -> dispatch.refuse(incoming, refusal));
+        threads.execute(() -> notifier.refuseToAsker(incoming, refusal));
     }
 
     /// Answers from memory, and waits for nothing.
     public Activity activity() {
-        return ledger.activity();
+        return recorder.activity();
     }
 
     /// The endpoint that the commands of this run's card point at.
@@ -320,7 +305,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         && queue.roomIn(account.chat()).isPresent())
                 .forEach(queue -> clusters.put(
                         queue.name().value(),
-                        ledger.open(queue.name()).stream()
+                        recorder.open(queue.name()).stream()
                                 .map(run -> Card.of(run, via(run)))
                                 .toList()));
         return clusters;
@@ -329,20 +314,23 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Makes the keeper of snapshots, and lets looks and restores use it.
     public Keeper keepSnapshots(Function<Keeper.Context, Keeper> making) {
         var keeper = making.apply(new Keeper.Context(
-                ledger::open,
-                cluster -> ledger.lineages()
-                        .of(rooms.queue(cluster).orElseThrow().cluster().inventory()),
+                recorder::open,
+                cluster -> recorder.lineages()
+                        .of(rooms.queue(cluster).orElseThrow().inventory()),
                 watching::speaksOf,
-                (cluster, text) -> rooms.queue(cluster).stream()
-                        .flatMap(queue -> queue.cluster().inventory().rooms().stream())
-                        .forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)))));
-        snapshots.from(keeper);
+                (cluster, text) -> rooms.queue(cluster)
+                        .ifPresent(queue -> announce(queue.inventory().rooms(), text))));
+        snapshots = keeper;
         return keeper;
     }
 
     /// Posts the text to every configured room.
     public void announce(String text) {
-        rooms.all().forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)));
+        announce(rooms.all(), text);
+    }
+
+    private void announce(Collection<String> recipients, String text) {
+        recipients.forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text)));
     }
 
     /// Lets each run finish its current action and park. Returns false if one did not in time.
@@ -405,7 +393,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// During shutdown, a delivered message stays stored and is answered after the restart. Any other is dropped.
     private void putOff(Incoming incoming) {
         if (incoming.delivery().isEmpty()) {
-            dispatch.refuse(
+            notifier.refuseToAsker(
                     incoming, new Refusal("I did nothing.", "I am shutting down.", "Say it again when I am back."));
         }
     }

@@ -74,7 +74,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
     /// `host` is the one that is replaced or that survives; a restore has none.
     public record Case(Repair repair, Optional<String> host, Readiness readiness) {}
 
-    private record Supposed(Repair repair, Optional<Member> member, ClusterState look) {}
+    private record Supposed(Repair repair, Optional<Member> member, ClusterState state) {}
 
     public ClusterState look(Watched cluster) throws InterruptedException {
         return new Observer(clock).observe(cluster, Purpose.DECISION);
@@ -122,12 +122,12 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         var tools = new RestoreTools(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
-            planned.add(tools.plan(look -> planned(new Supposed(one.repair(), one.member(), look)), one.look()));
+            planned.add(tools.plan(look -> planned(new Supposed(one.repair(), one.member(), look)), one.state()));
         }
         var trials = new ArrayList<Trial>();
         for (var at = 0; at < all.size(); at++) {
             if (planned.get(at) instanceof Plan plan) {
-                trials.add(new Trial(plan, 1, all.get(at).look()));
+                trials.add(new Trial(plan, 1, all.get(at).state()));
             }
         }
         var results = new Trials(cluster.etcd(), cluster.hosts()).of(trials).iterator();
@@ -156,8 +156,8 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
                 .filter(runbook -> runbook.name().equals(name))
                 .findFirst()
                 .orElseThrow()
-                .plan(new Ask(name, supposed.look().name(), slots, Optional.empty(), "nobody"), supposed.look());
-        return planned instanceof Plan plan ? new SnapshotSpace(disk).checked(plan, supposed.look()) : planned;
+                .plan(new Ask(name, supposed.state().name(), slots, Optional.empty(), "nobody"), supposed.state());
+        return planned instanceof Plan plan ? new SnapshotSpace(disk).checked(plan, supposed.state()) : planned;
     }
 
     /// Without a quorum there is no member list, so a recovery names a host.

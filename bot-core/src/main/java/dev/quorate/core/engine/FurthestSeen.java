@@ -12,16 +12,15 @@ import java.util.Optional;
 
 /// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
 /// earlier id returns: if either happens, the data was lost or replaced.
-record FurthestSeen(Sightings sightings, Lineages lineages) {
+record FurthestSeen(Sightings store, Lineages lineages) {
     /// Adds the cluster's past to the look, and stores nothing.
     ClusterState recall(ClusterState seen, Inventory cluster) {
         var runs = lineages.runs(seen.name());
         var recorded = Lineages.of(runs, cluster.id());
-        var before = before(sightings.last(seen.name()), runs, recorded);
+        var before = before(store.last(seen.name()), runs, recorded);
         var lineage = before.map(recorded::with).orElse(recorded);
         return seen.with(before)
-                .with(sightings
-                        .highest(seen.name())
+                .with(store.highest(seen.name())
                         .map(lineage::with)
                         .orElse(lineage)
                         .withFoundersIn(seen));
@@ -35,7 +34,7 @@ record FurthestSeen(Sightings sightings, Lineages lineages) {
                     .mapToLong(view -> view.status().raftIndex())
                     .max()
                     .orElse(0);
-            sightings.keep(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
+            store.keep(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
         }
         return known;
     }

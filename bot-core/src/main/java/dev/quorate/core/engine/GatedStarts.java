@@ -22,24 +22,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// Asks the gate about an action that may start etcd, on a look that is taken for this purpose.
-final class GatedStarts implements ActionExecutor.Gate {
+///
+/// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
+record GatedStarts(
+        Plan plan, Looks observer, UnaryOperator<ClusterState> withPast, Clock clock, BooleanSupplier heldBack)
+        implements ActionExecutor.Gate {
     /// How long a missing fact may take to appear.
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-    private final Plan plan;
-    private final Looks looks;
-    private final UnaryOperator<ClusterState> withPast;
-    private final Clock clock;
-    private final BooleanSupplier heldBack;
-
-    /// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
-    GatedStarts(Plan plan, Looks looks, UnaryOperator<ClusterState> withPast, Clock clock, BooleanSupplier heldBack) {
-        this.plan = plan;
-        this.looks = looks;
-        this.withPast = withPast;
-        this.clock = clock;
-        this.heldBack = heldBack;
-    }
 
     @Override
     public Optional<StartVerdict> objection(Mark mark, Action action, Optional<ClusterState> current)
@@ -63,7 +52,7 @@ final class GatedStarts implements ActionExecutor.Gate {
             wait.pause();
             objection = ask(mark, action, start);
         }
-        looks.willAct(List.of(action));
+        observer.willAct(List.of(action));
         return objection;
     }
 
@@ -74,16 +63,16 @@ final class GatedStarts implements ActionExecutor.Gate {
     }
 
     private Optional<StartVerdict> ask(Mark mark, Action action, StartRequest start) throws InterruptedException {
-        var seen = looks.atAll();
+        var seen = observer.atAll();
         if (seen.unit(start.host())
                 .filter(unit -> !action.effects().startsEtcdOf(unit))
                 .isPresent()) {
             return Optional.empty();
         }
-        var read = withPast.apply(looks.withAllData(seen));
+        var read = withPast.apply(observer.withAllData(seen));
         var copy = start.backup();
         var verdict =
-                StartGate.verdict(start, copy.isPresent() ? looks.withBackup(start.host(), copy.get(), read) : read);
+                StartGate.verdict(start, copy.isPresent() ? observer.withBackup(start.host(), copy.get(), read) : read);
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
             case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
-record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
+record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
     private static final int FEW = 3;
 
     /// Parses a message. One that is only overheard must use the exact grammar.
@@ -58,7 +58,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
     private Optional<ParsedCommand> askedAgain(Incoming incoming) {
         return RunWish.AGAIN
                 .in(incoming.text())
-                .flatMap(digest -> ledger.recorded(digest, rooms.clusters(incoming)))
+                .flatMap(digest -> recorder.recorded(digest, rooms.clusters(incoming)))
                 .map(run -> run.request().plan().ask())
                 .map(ask -> new ParsedCommand.Wanted(
                         ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
@@ -74,7 +74,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
     /// The members of the latest look, then the configured hosts that had none.
     private static Stream<Known.Host> hosts(RunQueue queue) {
         var members = queue.lastMembers();
-        var others = queue.cluster().inventory().hosts().stream()
+        var others = queue.inventory().hosts().stream()
                 .filter(host -> members.stream().noneMatch(member -> member.isAt(host)))
                 .map(host -> Known.Host.of(queue.name(), host.value(), host.value()));
         return Stream.concat(
@@ -107,7 +107,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
         // Advice names members and plans, which a room that cannot be trusted must not learn.
         var doubt = notifier.refusalFor(incoming.place());
         if (doubt.isPresent()) {
-            notifier.tell(incoming.place(), new Notice.Refused(doubt.get(), Notice.Audience.ASKER));
+            notifier.refuseToAsker(incoming, doubt.get());
             return;
         }
         var advice = RunWish.of(incoming.text())
@@ -127,13 +127,13 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
         var stoppedNothing = "These words stop no run and deny no plan.";
         Refusal refusal;
         if (lines.isEmpty()) {
-            refusal = no(
+            refusal = Refusals.nothingDone(
                     "No plan is open here, so there is nothing to stop.",
                     "These words do not block a later plan. If somebody asks for one, deny it on its card.");
         } else if (objection.understood()) {
-            refusal = no(stoppedNothing, lines);
+            refusal = Refusals.nothingDone(stoppedNothing, lines);
         } else {
-            refusal = no(
+            refusal = Refusals.nothingDone(
                     Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
                     "Say `diagnose` to see how the cluster is. If you object to a plan:\n" + lines);
         }
@@ -175,7 +175,8 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
                         "To continue, name the plan.",
                         run -> continuing(incoming, run),
                         "No plan is open here.");
-            case AGAIN -> no("No plan in this room has that id.", "Say `history` to see the last plans.");
+            case AGAIN ->
+                Refusals.nothingDone("No plan in this room has that id.", "Say `history` to see the last plans.");
         };
     }
 
@@ -240,8 +241,9 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
     private static Refusal each(Stream<Progress> runs, String why, Function<Progress, String> line, String none) {
         var lines = runs.map(line).collect(Collectors.joining("\n"));
         return lines.isEmpty()
-                ? no(none, "Say `diagnose` to see how the cluster is, or `history` for the last plans.")
-                : no(why, lines);
+                ? Refusals.nothingDone(
+                        none, "Say `diagnose` to see how the cluster is, or `history` for the last plans.")
+                : Refusals.nothingDone(why, lines);
     }
 
     /// The few questions that help most at this moment.
@@ -263,15 +265,11 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
     }
 
     private Stream<Progress> open(Incoming incoming) {
-        return rooms.clusters(incoming).stream().flatMap(cluster -> ledger.open(cluster).stream());
+        return rooms.clusters(incoming).stream().flatMap(cluster -> recorder.open(cluster).stream());
     }
 
     /// `plan` is the beginning of a digest, or empty for all.
     private Stream<Progress> open(Incoming incoming, String plan) {
         return open(incoming).filter(run -> run.digest().hex().startsWith(plan));
-    }
-
-    private static Refusal no(String why, String instead) {
-        return new Refusal("I did nothing.", why, instead);
     }
 }

@@ -25,7 +25,6 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -41,7 +40,7 @@ import java.util.stream.Stream;
 /// an undo.
 record Halts(
         RunId run,
-        Ledger ledger,
+        Ledger recorder,
         ClusterReader cluster,
         FurthestSeen past,
         Function<Inventory, Planner> planners,
@@ -54,11 +53,11 @@ record Halts(
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
         if (meetsSkippedObstacle(progress, seen) || isRefusedLikeASkippedUndo(progress)) {
-            ledger.append(run, new RunEvent.Skipped(progress.mark()));
+            recorder.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
         var step = diagnose(progress, seen, !hopeless);
-        var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
+        var quote = LogQuote.heard(recorder.entries(run), progress.mark())
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
                 .orElse("");
         return needsPerson(
@@ -93,7 +92,7 @@ record Halts(
     private boolean isRefusedLikeASkippedUndo(Progress progress) {
         return progress.mark().isBack()
                 && wasRefusedUntried()
-                && ledger.journal().entries(run).stream()
+                && recorder.entries(run).stream()
                         .anyMatch(entry -> entry.event() instanceof RunEvent.Failed(var at, var why, _)
                                 && at.isBack()
                                 && progress.left().contains(at.step())
@@ -102,8 +101,7 @@ record Halts(
 
     /// Whether a guard has refused the step, and not its host or etcd.
     private boolean wasRefusedUntried() {
-        return ledger.journal().entries(run).reversed().stream()
-                .map(Entry::event)
+        return recorder.eventsNewestFirst(run)
                 .takeWhile(event -> !(event instanceof RunEvent.Verified
                         || event instanceof RunEvent.Skipped
                         || event instanceof RunEvent.AbortAsked))
@@ -121,11 +119,11 @@ record Halts(
                 // An undo would then stop a working cluster and set its data aside.
                 var why = "The cluster got a quorum while I was away. Somebody may have finished this run, so I"
                         + " neither continue nor undo it. Say `diagnose` to see what is left.";
-                ledger.append(run, new RunEvent.Closed(RunState.FAILED, why));
+                recorder.append(run, new RunEvent.Closed(RunState.FAILED, why));
                 return false;
             }
             // Clients write again, and nobody has approved the loss of that.
-            ledger.append(
+            recorder.append(
                     run,
                     new RunEvent.Failed(
                             progress.mark(),
@@ -149,8 +147,7 @@ record Halts(
 
     /// Whether the bot has been away since the run last acted.
     private boolean wasAway() {
-        return ledger.journal().entries(run).reversed().stream()
-                .map(Entry::event)
+        return recorder.eventsNewestFirst(run)
                 .takeWhile(event -> !(event instanceof RunEvent.Acted))
                 .anyMatch(RunEvent.Recovered.class::isInstance);
     }
@@ -165,7 +162,7 @@ record Halts(
     /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left
     /// out if it is the order that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
-        var halting = OpenRuns.halting(progress, retryCanWork, ledger);
+        var halting = OpenRuns.halting(progress, retryCanWork, recorder);
         // The advisor gets the stored data and the past that `diagnose` has too.
         var read = new Observer(clock)
                 .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
@@ -183,7 +180,7 @@ record Halts(
                 .map(finding -> finding.withCures(List.of()))
                 .toList();
         if (!causes.isEmpty()) {
-            ledger.append(run, new RunEvent.Diagnosed(causes));
+            recorder.append(run, new RunEvent.Diagnosed(causes));
         }
 
         var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
@@ -197,12 +194,12 @@ record Halts(
 
     /// Undoes the steps of a plan whose reason is gone.
     boolean takeBack() {
-        ledger.append(run, TAKEN_BACK);
+        recorder.append(run, TAKEN_BACK);
         return true;
     }
 
     boolean close(String why) {
-        ledger.append(run, new RunEvent.Closed(RunState.VOID, why));
+        recorder.append(run, new RunEvent.Closed(RunState.VOID, why));
         return false;
     }
 
@@ -216,12 +213,12 @@ record Halts(
     }
 
     private boolean needsPerson(String why, boolean retryCanWork, String nextStep) {
-        var progress = ledger.progress(run);
+        var progress = recorder.progress(run);
         var abort = HaltedRunText.ofAbort(progress);
         var text = Sentences.lines(
                 why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 abort.isEmpty() ? "`abort` ends the run." : abort);
-        ledger.append(
+        recorder.append(
                 run,
                 new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
         return false;

@@ -13,16 +13,16 @@ import java.util.Optional;
 final class HostLogRecorder implements AutoCloseable {
     private final RunId run;
     private final HostReader hosts;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Spool spool;
     private Optional<HostLogBatches> listening = Optional.empty();
     private Optional<Address> followed = Optional.empty();
     private PublishErrors errors = new PublishErrors();
 
-    HostLogRecorder(RunId run, HostReader hosts, Ledger ledger, Spool spool) {
+    HostLogRecorder(RunId run, HostReader hosts, Ledger recorder, Spool spool) {
         this.run = run;
         this.hosts = hosts;
-        this.ledger = ledger;
+        this.recorder = recorder;
         this.spool = spool;
     }
 
@@ -44,10 +44,10 @@ final class HostLogRecorder implements AutoCloseable {
     private void record(Mark mark, HostLogBatches.Taken taken) {
         var host = followed.orElseThrow();
         if (!taken.lines().isEmpty()) {
-            ledger.append(run, new RunEvent.Heard(mark, host, errors.explained(taken.lines())));
+            recorder.append(run, new RunEvent.Heard(mark, host, errors.explained(taken.lines())));
         }
         taken.beyond()
-                .ifPresent(beyond -> ledger.append(
+                .ifPresent(beyond -> recorder.append(
                         run, new RunEvent.Spilled(new RunEvent.Heard(mark, host, beyond.last()), beyond.slice())));
     }
 

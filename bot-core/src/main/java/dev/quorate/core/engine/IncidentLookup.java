@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the incidents of the record that a room may see.
-record IncidentLookup(IncidentJournal journal, Rooms rooms, Ledger ledger) {
+record IncidentLookup(IncidentJournal incidents, Rooms rooms, Ledger recorder) {
 
     /// The newest of a cluster, with those in which the bot lost sight of the room's clusters.
     List<IncidentSummary> newest(Incoming incoming, ClusterName cluster) {
         return Stream.of(cluster.value(), "")
-                .flatMap(name -> journal.of(name).stream().limit(HistoryText.MOST_INCIDENTS))
+                .flatMap(name -> incidents.of(name).stream().limit(HistoryText.MOST_INCIDENTS))
                 .map(this::read)
                 .filter(incident -> rooms.shows(incoming, incident))
                 .sorted(Comparator.comparing(
@@ -30,7 +30,7 @@ record IncidentLookup(IncidentJournal journal, Rooms rooms, Ledger ledger) {
     }
 
     Optional<IncidentSummary> named(Incoming incoming, String word) {
-        return journal.all().stream()
+        return incidents.all().stream()
                 .filter(id -> id.isMeantBy(word))
                 .map(this::read)
                 .filter(incident -> rooms.shows(incoming, incident))
@@ -38,11 +38,11 @@ record IncidentLookup(IncidentJournal journal, Rooms rooms, Ledger ledger) {
                 .map(incident -> new IncidentSummary(
                         incident,
                         incident.plans().stream()
-                                .map(plan -> ledger.progress(plan.run()))
+                                .map(plan -> recorder.progress(plan.run()))
                                 .toList()));
     }
 
     private Incident read(IncidentId id) {
-        return new Incident(journal.entries(id));
+        return new Incident(incidents.entries(id));
     }
 }

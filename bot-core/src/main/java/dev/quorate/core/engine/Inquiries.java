@@ -34,15 +34,13 @@ record Inquiries(
     void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
         if (inquiry.question().isConfidential()
                 && people.whois(incoming.account()).isEmpty()) {
-            var unknown = UnknownAccounts.refusal(incoming.account());
-            notifier.tell(
-                    incoming.place(),
-                    new Notice.Refused(
-                            new Refusal(
-                                    "I showed nothing.",
-                                    "Logs go only to people who are listed in my configuration.",
-                                    unknown.instead()),
-                            Notice.Audience.ASKER));
+            var unknown = Refusals.unknownAccount(incoming.account());
+            notifier.refuseToAsker(
+                    incoming,
+                    new Refusal(
+                            "I showed nothing.",
+                            "Logs go only to people who are listed in my configuration.",
+                            unknown.instead()));
             return;
         }
         switch (rooms.find(incoming, inquiry.cluster())) {

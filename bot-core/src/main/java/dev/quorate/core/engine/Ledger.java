@@ -215,18 +215,16 @@ final class Ledger {
     }
 
     synchronized List<Progress> open(ClusterName cluster) {
-        rereadUncertainRuns();
-        return open.values().stream()
-                .filter(progress -> progress.request().plan().ask().cluster().equals(cluster))
+        return open().stream()
+                .filter(run -> run.request().plan().ask().cluster().equals(cluster))
                 .toList();
     }
 
     /// Returns the open runs whose plan's digest begins with this word, or whose id equals it.
     synchronized List<Progress> named(String word) {
-        rereadUncertainRuns();
-        return open.values().stream()
-                .filter(progress -> progress.digest().startsWith(word)
-                        || progress.run().value().equals(word))
+        return open().stream()
+                .filter(run ->
+                        run.digest().startsWith(word) || run.run().value().equals(word))
                 .toList();
     }
 
@@ -263,6 +261,14 @@ final class Ledger {
     void reportFailure(RunId run, String text) {
         Optional.ofNullable(open.get(run))
                 .ifPresent(known -> known.places().forEach(place -> notifier.reportFailure(place, run.value(), text)));
+    }
+
+    List<Entry> entries(RunId run) {
+        return journal.entries(run);
+    }
+
+    Stream<RunEvent> eventsNewestFirst(RunId run) {
+        return entries(run).reversed().stream().map(Entry::event);
     }
 
     Journal journal() {

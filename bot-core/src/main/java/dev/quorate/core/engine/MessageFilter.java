@@ -1,7 +1,6 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
@@ -9,22 +8,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Decides whether to answer a message, based on how it was sent. Nothing is decided where others cannot see it.
-final class MessageFilter {
-    private final Rooms rooms;
-    private final People people;
-
-    MessageFilter(Rooms rooms, People people) {
-        this.rooms = rooms;
-        this.people = people;
-    }
+record MessageFilter(Rooms rooms, People people) {
 
     /// Returns why this message is not answered here.
-    Optional<Notice> objection(Incoming incoming, ParsedCommand parsed) {
+    Optional<Refusal> objection(Incoming incoming, ParsedCommand parsed) {
         if (incoming.manner() != Incoming.Manner.PRIVATE || isForEverybody(parsed)) {
             return Optional.empty();
         }
         if (people.whois(incoming.account()).isEmpty()) {
-            return Optional.of(UnknownAccounts.told(incoming.account()));
+            return Optional.of(Refusals.unknownAccount(incoming.account()));
         }
         return isQuestion(parsed) ? Optional.empty() : Optional.of(elsewhere(incoming));
     }
@@ -51,19 +43,16 @@ final class MessageFilter {
         };
     }
 
-    private Notice elsewhere(Incoming incoming) {
+    private Refusal elsewhere(Incoming incoming) {
         var chat = incoming.place().chat();
         var known = rooms.in(incoming).stream()
                 .map(queue -> queue.name() + " in " + queue.roomIn(chat).orElseThrow())
                 .collect(Collectors.joining(", "));
-        return new Notice.Refused(
-                new Refusal(
-                        "I did nothing.",
-                        "In direct messages I only answer questions. Requests, votes and orders must be visible to"
-                                + " others.",
-                        known.isEmpty()
-                                ? "No cluster has a room in this chat. Use the chat that has one."
-                                : "Go to the cluster's room: " + known + "."),
-                Notice.Audience.ASKER);
+        return Refusals.nothingDone(
+                "In direct messages I only answer questions. Requests, votes and orders must be visible to"
+                        + " others.",
+                known.isEmpty()
+                        ? "No cluster has a room in this chat. Use the chat that has one."
+                        : "Go to the cluster's room: " + known + ".");
     }
 }

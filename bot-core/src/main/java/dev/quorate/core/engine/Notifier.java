@@ -101,7 +101,7 @@ final class Notifier {
 
     /// Why nothing is answered at this place at the moment. May take seconds.
     Optional<Refusal> refusalFor(Place place) {
-        return Optional.ofNullable(chats.get(place.chat())).flatMap(chat -> chat.refusalFor(place));
+        return chatAt(place).flatMap(chat -> chat.refusalFor(place));
     }
 
     /// Returns why the whole plan cannot be read in this chat; empty if it can. If the run is not shown in this chat,
@@ -122,7 +122,7 @@ final class Notifier {
     /// Checks whether this chat has ever shown the whole plan. If the run is not shown there, any chat will do.
     boolean hasShown(Progress run, String chat) {
         return run.placeIn(chat).map(List::of).orElseGet(run::places).stream()
-                .flatMap(place -> Optional.ofNullable(chats.get(place.chat())).stream())
+                .flatMap(place -> chatAt(place).stream())
                 .anyMatch(shown -> shown.showsWhole(run.run()));
     }
 
@@ -154,7 +154,11 @@ final class Notifier {
 
     private void recorded(Place place, List<Notice> notices) {
         switch (chats.get(place.chat())) {
-            case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), texts(notices));
+            case null ->
+                LOG.warn(
+                        "no chat serves {}; not told: {}",
+                        place.room(),
+                        notices.stream().map(Notice::text).toList());
             case ChatPort.Live live -> notices.forEach(notice -> show(live, place, notice));
             case ChatPort.Queued queued -> collect(queued);
             case ChatPort other -> throw neither(other);
@@ -204,6 +208,30 @@ final class Notifier {
                 .filter(time -> text.contains(Utc.clock(time)))
                 .toList();
         tell(place, isLive(place) || given.isEmpty() ? answer : new Notice.Timed(answer, given));
+    }
+
+    void answerInRoom(Incoming incoming, String text) {
+        tell(incoming.place(), new Notice.Answered(text));
+    }
+
+    void answerAsker(Incoming incoming, String text) {
+        tell(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER));
+    }
+
+    /// Answers in this room, and repeats the text in the other rooms of a cluster.
+    void answerInAllRooms(Incoming incoming, List<String> rooms, String text) {
+        answerInRoom(incoming, text);
+        rooms.stream()
+                .filter(room -> !room.equals(incoming.place().room()))
+                .forEach(room -> tell(new Place(room, ""), new Notice.Answered(text)));
+    }
+
+    void refuseInRoom(Incoming incoming, Refusal refusal) {
+        tell(incoming.place(), new Notice.Refused(refusal));
+    }
+
+    void refuseToAsker(Incoming incoming, Refusal refusal) {
+        tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 
     /// The room has read typed words, and reads the no. It has not seen a click.
@@ -259,10 +287,6 @@ final class Notifier {
         } catch (RuntimeException e) {
             LOG.error("{} did not come for its outbox entries; they wait", chat.chat(), e);
         }
-    }
-
-    private static List<String> texts(List<Notice> notices) {
-        return notices.stream().map(Notice::text).toList();
     }
 
     private static IllegalStateException neither(ChatPort chat) {

@@ -18,19 +18,19 @@ import java.util.stream.Stream;
 final class OpenRuns {
     private OpenRuns() {}
 
-    static ClusterState in(ClusterState seen, Ledger ledger) {
-        return seen.with(seen.exam().beside(of(seen.name(), ledger)));
+    static ClusterState in(ClusterState seen, Ledger recorder) {
+        return seen.with(seen.exam().beside(of(seen.name(), recorder)));
     }
 
-    static List<OpenRun> of(ClusterName cluster, Ledger ledger) {
-        return ledger.open(cluster).stream()
-                .map(run -> of(run, state(run, ledger), failure(run, ledger)))
+    static List<OpenRun> of(ClusterName cluster, Ledger recorder) {
+        return recorder.open(cluster).stream()
+                .map(run -> of(run, state(run, recorder), failure(run, recorder)))
                 .toList();
     }
 
     /// For a run that is about to halt.
-    static OpenRun halting(Progress run, boolean retryCanWork, Ledger ledger) {
-        return of(run, halted(run, retryCanWork, ledger), "");
+    static OpenRun halting(Progress run, boolean retryCanWork, Ledger recorder) {
+        return of(run, halted(run, retryCanWork, recorder), "");
     }
 
     private static OpenRun of(Progress run, OpenRun.State state, String failure) {
@@ -53,32 +53,30 @@ final class OpenRuns {
     }
 
     /// A halt has its cause in its first line.
-    private static String failure(Progress run, Ledger ledger) {
+    private static String failure(Progress run, Ledger recorder) {
         return run.state() != RunState.NEEDS_PERSON
                 ? ""
-                : ledger.journal().entries(run.run()).reversed().stream()
-                        .flatMap(entry -> entry.event() instanceof RunEvent.NeedsPerson(var why, _)
-                                ? why.lines()
-                                : Stream.empty())
+                : recorder.eventsNewestFirst(run.run())
+                        .flatMap(event ->
+                                event instanceof RunEvent.NeedsPerson(var why, _) ? why.lines() : Stream.empty())
                         .findFirst()
                         .orElse("");
     }
 
-    private static OpenRun.State state(Progress run, Ledger ledger) {
+    private static OpenRun.State state(Progress run, Ledger recorder) {
         return switch (run.state()) {
             case WAITING, DONE, FAILED, DENIED, EXPIRED, VOID -> OpenRun.State.WAITING;
             case RUNNING, PAUSED -> OpenRun.State.RUNNING;
             case STOPPED -> OpenRun.State.STOPPED;
-            case NEEDS_PERSON -> halted(run, run.choices().contains("retry"), ledger);
+            case NEEDS_PERSON -> halted(run, run.choices().contains("retry"), recorder);
         };
     }
 
-    private static OpenRun.State halted(Progress run, boolean retryCanWork, Ledger ledger) {
+    private static OpenRun.State halted(Progress run, boolean retryCanWork, Ledger recorder) {
         if (!retryCanWork) {
             return OpenRun.State.STUCK;
         }
-        var events =
-                ledger.journal().entries(run.run()).stream().map(Entry::event).toList();
+        var events = recorder.entries(run.run()).stream().map(Entry::event).toList();
         // An undo is one try as a whole, since what stops one of its steps mostly stops the next.
         var sinceProgress = run.mark().isBack()
                 ? events.stream().dropWhile(event -> !(event instanceof RunEvent.AbortAsked))

@@ -26,10 +26,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /// somebody who may approve it.
 final class Orders {
     private final Rooms rooms;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Notifier notifier;
     private final People people;
-    private final ApproverCheck approverCheck;
+    private final ApproverCheck approvers;
     private final PlanExpiry expiry;
     private final Clock clock;
     /// Numbers the orders as they arrive.
@@ -39,17 +39,17 @@ final class Orders {
 
     Orders(
             Rooms rooms,
-            Ledger ledger,
+            Ledger recorder,
             Notifier notifier,
             People people,
-            ApproverCheck approverCheck,
+            ApproverCheck approvers,
             PlanExpiry expiry,
             Clock clock) {
         this.rooms = rooms;
-        this.ledger = ledger;
+        this.recorder = recorder;
         this.notifier = notifier;
         this.people = people;
-        this.approverCheck = approverCheck;
+        this.approvers = approvers;
         this.expiry = expiry;
         this.clock = clock;
     }
@@ -64,10 +64,10 @@ final class Orders {
         return control.order() == ParsedCommand.Order.STOP
                 ? Optional.empty()
                 : people.whois(incoming.account())
-                        .flatMap(_ -> approverCheck
+                        .flatMap(_ -> approvers
                                 .refusalFor(incoming.account(), incoming.place())
                                 .or(() -> unread(incoming, control)))
-                        .map(doubt -> no(doubt.why(), doubt.instead()));
+                        .map(doubt -> Refusals.nothingDone(doubt.why(), doubt.instead()));
     }
 
     /// Before the first change these orders count as consent to the plan, so the sender must be able to read it.
@@ -77,7 +77,7 @@ final class Orders {
                 ? queue.holder()
                         .filter(run -> !run.touched())
                         .flatMap(run -> notifier.unread(run, incoming.place().chat()))
-                        .map(why -> no(
+                        .map(why -> Refusals.nothingDone(
                                 "Not all of the plan can be read here: " + why + ".",
                                 "Read it when it is in the thread, then say `" + word + "` again."))
                 : Optional.empty();
@@ -90,11 +90,11 @@ final class Orders {
         var person = people.whois(
                 control.order() == ParsedCommand.Order.STOP ? incoming.account().withoutLogin() : incoming.account());
         if (person.isEmpty()) {
-            notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
+            notifier.refuseToAsker(incoming, Refusals.unknownAccount(incoming.account()));
             return;
         }
         switch (queue(incoming, control)) {
-            case Rooms.No(var refusal) -> tell(incoming, refusal);
+            case Rooms.No(var refusal) -> notifier.refuse(incoming, refusal);
             case Rooms.One(var queue) -> {
                 var holder = queue.holder();
                 var refusal = holder.isEmpty()
@@ -105,7 +105,7 @@ final class Orders {
                                 .or(() -> doubt)
                                 .or(() -> overtaken(holder.get(), control.order(), number));
                 if (refusal.isPresent()) {
-                    tell(incoming, refusal.get());
+                    notifier.refuse(incoming, refusal.get());
                 } else {
                     carryOut(incoming, queue, holder.orElseThrow(), control.order(), person.get());
                 }
@@ -126,7 +126,7 @@ final class Orders {
         var name = people.whois(incoming.account()).map(Person::name);
         return queue(incoming, control) instanceof Rooms.One(var queue)
                 && queue.holder().stream()
-                        .flatMap(run -> ledger.journal().entries(run.run()).stream())
+                        .flatMap(run -> recorder.entries(run.run()).stream())
                         .map(Entry::event)
                         .anyMatch(event -> event instanceof RunEvent.Resumed
                                 || event instanceof RunEvent.RetryAsked
@@ -136,7 +136,8 @@ final class Orders {
     }
 
     private static Refusal nothingIn(RunQueue queue) {
-        return no("No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
+        return Refusals.nothingDone(
+                "No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
     }
 
     /// Finds the cluster that an order is for. A named plan selects only the cluster that it holds: a button on an old
@@ -150,10 +151,10 @@ final class Orders {
         return control.plan()
                 .<Rooms.Found>map(plan -> new Rooms.No(
                         held.isEmpty()
-                                ? no(
-                                        "No run of plan " + UnknownPlans.shown(plan) + " is under way here.",
+                                ? Refusals.nothingDone(
+                                        "No run of plan " + Refusals.shortenDigest(plan) + " is under way here.",
                                         "Ask `status` to see the open plans.")
-                                : UnknownPlans.refusal("I did nothing.", plan, held.size())))
+                                : Refusals.unknownPlan("I did nothing.", plan, held.size())))
                 .orElseGet(() -> rooms.find(incoming, control.cluster()));
     }
 
@@ -170,13 +171,13 @@ final class Orders {
     private Optional<Refusal> objection(Progress run, ParsedCommand.Order order, Person person, long number) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
-            return Optional.of(no(
+            return Optional.of(Refusals.nothingDone(
                     person.name() + " neither asked for this run nor may approve it.",
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Remember even a stop that comes too late to stop anything: it is still the latest order.
         if (order == ParsedCommand.Order.STOP) {
-            stops.keySet().retainAll(ledger.open().stream().map(Progress::run).toList());
+            stops.keySet().retainAll(recorder.open().stream().map(Progress::run).toList());
             stops.put(run.run(), number);
         }
         var fits = switch (order) {
@@ -190,7 +191,7 @@ final class Orders {
         };
         return fits
                 ? Optional.empty()
-                : Optional.of(no(
+                : Optional.of(Refusals.nothingDone(
                         "The run is " + run.word() + ", so `" + word(order) + "` does not apply.",
                         run.choices().isEmpty()
                                 ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
@@ -223,7 +224,7 @@ final class Orders {
     /// Refuses an order that a later stop overtook during a slow account lookup. The run must stay stopped.
     private Optional<Refusal> overtaken(Progress run, ParsedCommand.Order order, long number) {
         return order != ParsedCommand.Order.STOP && stops.getOrDefault(run.run(), number) > number
-                ? Optional.of(no(
+                ? Optional.of(Refusals.nothingDone(
                         "Somebody said `stop` in the meantime.",
                         "Say `" + word(order) + "` again if you still mean it."))
                 : Optional.empty();
@@ -241,9 +242,9 @@ final class Orders {
         // The state right after the order. The run may have moved on by the time somebody reads it.
         RunState state;
         if (order == ParsedCommand.Order.STOP) {
-            var received = ledger.handle(run.run(), event);
+            var received = recorder.handle(run.run(), event);
             if (received.isEmpty()) {
-                tell(incoming, nothingIn(queue));
+                notifier.refuse(incoming, nothingIn(queue));
                 return;
             }
             state = received.get().state();
@@ -251,7 +252,10 @@ final class Orders {
             queue.quiet(Duration.ofSeconds(5));
             state = queue.execute(permit, run.run(), event).state();
         } else {
-            tell(incoming, no("The votes in my record do not permit this run any more.", "Ask for a new plan."));
+            notifier.refuse(
+                    incoming,
+                    Refusals.nothingDone(
+                            "The votes in my record do not permit this run any more.", "Ask for a new plan."));
             return;
         }
         if (!notifier.shows(run, incoming.place())) {
@@ -263,13 +267,5 @@ final class Orders {
 
     private static String word(ParsedCommand.Order order) {
         return order.name().toLowerCase(Locale.ROOT);
-    }
-
-    private void tell(Incoming incoming, Refusal refusal) {
-        notifier.refuse(incoming, refusal);
-    }
-
-    private static Refusal no(String why, String instead) {
-        return new Refusal("I did nothing.", why, instead);
     }
 }

@@ -35,7 +35,7 @@ final class PageLinks {
 
     private Optional<Refusal> objection(Incoming incoming) {
         if (people.whois(incoming.account()).isEmpty()) {
-            return Optional.of(UnknownAccounts.refusal(incoming.account()));
+            return Optional.of(Refusals.unknownAccount(incoming.account()));
         }
         if (entrance.isEmpty()) {
             return no(

@@ -61,18 +61,20 @@ public record Planning(List<Runbook> runbooks) {
     /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something
     /// else manages its members.
     static Optional<Refusal> objection(Runbook runbook, Inventory cluster, ClusterState seen) {
-        return AnotherCluster.refusal(seen)
-                .or(() -> Optional.of(new Refusal(
-                                "I planned nothing for " + seen.name() + ".",
-                                "My machine is too slow for me to tell how all members are.",
-                                Remedy.beforeAskingAgain(SlowBot.CURE)))
-                        .filter(_ -> runbook.touchesMembers() && SlowBot.hidesAny(seen)))
-                .or(() -> manager(cluster, seen)
-                        .filter(_ -> runbook.touchesMembers())
-                        .map(manager -> new Refusal(
-                                "I planned nothing for " + seen.name() + ".",
-                                "Its etcd is run by " + manager.word() + ", which would undo my changes.",
-                                manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear))));
+        var another = AnotherCluster.refusal(seen);
+        if (another.isPresent() || !runbook.touchesMembers()) {
+            return another;
+        }
+        var what = "I planned nothing for " + seen.name() + ".";
+        if (SlowBot.hidesAny(seen)) {
+            var why = "My machine is too slow for me to tell how all members are.";
+            return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBot.CURE)));
+        }
+        return manager(cluster, seen)
+                .map(manager -> new Refusal(
+                        what,
+                        "Its etcd is run by " + manager.word() + ", which would undo my changes.",
+                        manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
     }
 
     static Optional<Distribution> manager(Inventory cluster, ClusterState seen) {

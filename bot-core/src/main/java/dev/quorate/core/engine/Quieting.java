@@ -9,7 +9,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -21,7 +20,6 @@ import dev.quorate.core.plan.Undo;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.watch.Quiets;
 import dev.quorate.core.watch.Watch;
 import java.time.Duration;
@@ -35,7 +33,7 @@ import java.util.TreeMap;
 /// and is sealed, listed and exported like any other.
 record Quieting(
         Rooms rooms,
-        Ledger ledger,
+        Ledger recorder,
         Notifier notifier,
         People people,
         Policy policy,
@@ -46,7 +44,7 @@ record Quieting(
     void answer(Incoming incoming, ParsedCommand.Quiet quiet) {
         var person = people.whois(incoming.account());
         if (person.isEmpty()) {
-            notifier.refuse(incoming, UnknownAccounts.refusal(incoming.account()));
+            notifier.refuse(incoming, Refusals.unknownAccount(incoming.account()));
             return;
         }
         switch (rooms.find(incoming, quiet.cluster())) {
@@ -61,22 +59,22 @@ record Quieting(
 
     private Optional<Refusal> objection(ClusterName cluster, Duration time) {
         if (watch.cluster(cluster).isEmpty()) {
-            return no(
+            return refusal(
                     "I do not watch " + cluster + ", so I never call about it.",
                     "`watch: true` in its configuration switches the watch on.");
         }
         if (time.compareTo(Quiets.LONGEST) > 0) {
-            return no(
+            return refusal(
                     "I keep quiet for " + Quiets.LONGEST.toDays() + " days at most.",
                     "For longer, write `watch: false` into the configuration of " + cluster + ".");
         }
         return time.isZero() && quiets.until(cluster).isEmpty()
-                ? no("I am not quiet about " + cluster + ".", "Say `diagnose` to see how it is.")
+                ? refusal("I am not quiet about " + cluster + ".", "Say `diagnose` to see how it is.")
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> no(String why, String instead) {
-        return Optional.of(new Refusal("I did nothing.", why, instead));
+    private static Optional<Refusal> refusal(String why, String instead) {
+        return Optional.of(Refusals.nothingDone(why, instead));
     }
 
     private void keep(Incoming incoming, String person, RunQueue queue, ParsedCommand.Quiet quiet) {
@@ -93,15 +91,12 @@ record Quieting(
                         + " off` ends that.";
         var ask = new Ask(Quiets.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
-        ledger.note(
+        recorder.note(
                 Request.of(plan(title, ask, now), policy, now, origin),
                 incoming.place(),
                 title + ". This needs no approval, and changes nothing in etcd.");
         quiets.set(cluster, until);
-        notifier.tell(incoming.place(), new Notice.Answered(text));
-        queue.cluster().inventory().rooms().stream()
-                .filter(room -> !room.equals(incoming.place().room()))
-                .forEach(room -> notifier.tell(new Place(room, ""), new Notice.Answered(text)));
+        notifier.answerInAllRooms(incoming, queue.inventory().rooms(), text);
     }
 
     private static Plan plan(String title, Ask ask, Instant now) {

@@ -43,17 +43,17 @@ final class Reboots {
 
     private final Plan plan;
     private final RunId run;
-    private final Ledger ledger;
-    private final Looks looks;
+    private final Ledger recorder;
+    private final Looks observer;
     private final ActionExecutor executor;
     private final Clock clock;
     private int tries;
 
-    Reboots(Plan plan, RunId run, Ledger ledger, Looks looks, ActionExecutor executor, Clock clock) {
+    Reboots(Plan plan, RunId run, Ledger recorder, Looks observer, ActionExecutor executor, Clock clock) {
         this.plan = plan;
         this.run = run;
-        this.ledger = ledger;
-        this.looks = looks;
+        this.recorder = recorder;
+        this.observer = observer;
         this.executor = executor;
         this.clock = clock;
     }
@@ -68,7 +68,7 @@ final class Reboots {
     }
 
     Result putBack(Progress progress, Comeback comeback) throws InterruptedException {
-        var reboots = Reboot.in(progress, looks.everywhere());
+        var reboots = Reboot.in(progress, observer.everywhere());
         if (reboots.isEmpty()) {
             return new Onward();
         }
@@ -86,7 +86,7 @@ final class Reboots {
         }
         comeback.rebooted();
         for (var repeat : Reboot.repeats(reboots)) {
-            if (ledger.progress(run).stopAsked() && progress.phase() == Progress.Phase.UNTOUCHED) {
+            if (recorder.progress(run).stopAsked() && progress.phase() == Progress.Phase.UNTOUCHED) {
                 return new Onward();
             }
             var failure = repeat(progress, repeat);
@@ -98,7 +98,7 @@ final class Reboots {
             }
         }
         reboots.forEach(
-                reboot -> ledger.append(run, new RunEvent.Rebooted(progress.mark(), reboot.host(), reboot.bootId())));
+                reboot -> recorder.append(run, new RunEvent.Rebooted(progress.mark(), reboot.host(), reboot.bootId())));
         return new Onward();
     }
 
@@ -108,7 +108,7 @@ final class Reboots {
         if (progress.started().isEmpty()) {
             return;
         }
-        var seen = looks.everywhere();
+        var seen = observer.everywhere();
         if (!Drift.blockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
                 .isEmpty()) {
             return;
@@ -120,10 +120,10 @@ final class Reboots {
         for (var host : progress.started().keySet()) {
             if (!rebooted.contains(host)
                     && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
-                var start = new Reboot(progress, host, looks.withAllData(looks.everywhere())).startAgain();
+                var start = new Reboot(progress, host, observer.withAllData(observer.everywhere())).startAgain();
                 if (start.isPresent() && !heldBack.getAsBoolean()) {
                     repeat(progress, start.get())
-                            .ifPresent(why -> ledger.append(run, new RunEvent.Advanced(progress.mark(), why)));
+                            .ifPresent(why -> recorder.append(run, new RunEvent.Advanced(progress.mark(), why)));
                 }
             }
         }
@@ -152,8 +152,8 @@ final class Reboots {
     /// Returns why the step does not hold, if it does not.
     private Optional<String> repeat(Progress progress, Reboot.Repeat repeat) throws InterruptedException {
         var step = plan.step(repeat.step());
-        looks.moveTo(step);
-        var seen = looks.everywhere();
+        observer.moveTo(step);
+        var seen = observer.everywhere();
         var proof = repeat.after().on(seen);
         if (proof instanceof Verdict.Holds || !step.changes()) {
             return why(proof);
@@ -167,9 +167,9 @@ final class Reboots {
         if (objection.isPresent()) {
             return objection;
         }
-        ledger.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
+        recorder.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
         var actions = List.of(repeat.action());
-        looks.willAct(actions);
+        observer.willAct(actions);
         var result = executor.on(
                 progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
         return switch (result) {
@@ -179,12 +179,12 @@ final class Reboots {
     }
 
     private Optional<String> awaitProof(Reboot.Repeat repeat, HostPort.Acted acted) throws InterruptedException {
-        acted.view().ifPresent(looks::actedAndSaw);
+        acted.view().ifPresent(observer::actedAndSaw);
         var wait = new Polling(clock, PROOF);
-        var missing = why(repeat.after().on(looks.again()));
+        var missing = why(repeat.after().on(observer.again()));
         while (missing.isPresent() && acted.outcome() instanceof Outcome.Done && wait.more()) {
             wait.pause();
-            missing = why(repeat.after().on(looks.everywhere()));
+            missing = why(repeat.after().on(observer.everywhere()));
         }
         return acted.outcome() instanceof Outcome.Refused(var why) ? missing.map(_ -> why) : missing;
     }
@@ -204,7 +204,7 @@ final class Reboots {
         var directory = aside.get().dataDirectory();
         var suffix = aside.get().suffix();
         var focus = plan.focusOf(plan.step(repeat.step())).orElseThrow();
-        return looks.atData(seen)
+        return observer.atData(seen)
                 .facts(host)
                 .flatMap(HostView.Facts::data)
                 .filter(Reboots::mayHoldKeys)

@@ -14,12 +14,12 @@ import java.util.List;
 
 /// Rechecks a plan for somebody who is about to decide on it, exactly as the runner will: with the same hosts, the
 /// same waiting time and the same criteria.
-record Rechecks(Rooms rooms, Ledger ledger, Notifier notifier, Clock clock) {
+record Rechecks(Rooms rooms, Ledger recorder, Notifier notifier, Clock clock) {
 
     void recheck(Incoming incoming, String plan) throws InterruptedException {
-        var here = ledger.named(plan, rooms.clusters(incoming));
+        var here = recorder.named(plan, rooms.clusters(incoming));
         if (here.size() != 1) {
-            notifier.refuse(incoming, UnknownPlans.refusal("I did not recheck anything.", plan, here.size()));
+            notifier.refuse(incoming, Refusals.unknownPlan("I did not recheck anything.", plan, here.size()));
             return;
         }
         var run = here.getFirst();

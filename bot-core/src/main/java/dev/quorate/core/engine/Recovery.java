@@ -15,34 +15,19 @@ import java.util.Optional;
 
 /// Takes up the journal's open runs after a start or a store failure. Each is reported in its room, checked again, and
 /// continued unless a person must decide. Nothing is replayed; a run continues with a look.
-final class Recovery {
+record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanExpiry expiry, Clock clock) {
     private static final String AWAY = "I was away. ";
-
-    private final Rooms rooms;
-    private final Ledger ledger;
-    private final Votes votes;
-    private final Policy policy;
-    private final PlanExpiry expiry;
-    private final Clock clock;
-
-    Recovery(Rooms rooms, Ledger ledger, Votes votes, Policy policy, PlanExpiry expiry, Clock clock) {
-        this.expiry = expiry;
-        this.rooms = rooms;
-        this.ledger = ledger;
-        this.votes = votes;
-        this.policy = policy;
-        this.clock = clock;
-    }
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
     void recover(Continuity continuity, Runnable handleStops) {
         if (continuity == Continuity.WENT_BACK) {
-            ledger.load().forEach(this::distrust);
+            recorder.load().forEach(this::distrust);
             handleStops.run();
             return;
         }
-        var resumable =
-                ledger.load().stream().flatMap(found -> recover(found).stream()).toList();
+        var resumable = recorder.load().stream()
+                .flatMap(found -> recover(found).stream())
+                .toList();
         handleStops.run();
         resumable.forEach(Runnable::run);
         // A plan with all its approvals waits for nobody: the crash came between its last vote and its start.
@@ -56,27 +41,24 @@ final class Recovery {
     /// a
     /// person, because `abort` would undo steps of a repair that has long been finished.
     private void distrust(Progress found) {
-        ledger.append(
-                found.run(),
-                found.touched()
-                        ? new RunEvent.Closed(
-                                RunState.FAILED,
-                                Card.OLDER_COPY + " It may lack later steps of this run, so I neither continue nor undo"
-                                        + " it. Say `diagnose` to see how the cluster is.")
-                        : new RunEvent.Closed(
-                                RunState.VOID,
-                                Card.OLDER_COPY + " It may lack a later denial, `stop` or step of this plan. Say"
-                                        + " `diagnose`, and ask again if the plan is still needed."));
+        var consequence = found.touched()
+                ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to see how"
+                        + " the cluster is."
+                : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
+                        + " is still needed.";
+        var state = found.touched() ? RunState.FAILED : RunState.VOID;
+        recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_COPY + consequence));
     }
 
     /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so
     /// that two callers cannot pick the same run.
     synchronized void takeUpAbandoned() {
-        rooms.queues()
-                .forEach(queue -> queue.abandoned()
-                        .ifPresent(found -> permit(found)
-                                .ifPresent(permit -> queue.execute(
-                                        permit, found.run(), foundAgain(found, "My record could not be written. ")))));
+        for (var queue : rooms.queues()) {
+            queue.abandoned()
+                    .ifPresent(found -> permit(found)
+                            .ifPresent(permit -> queue.execute(
+                                    permit, found.run(), foundAgain(found, "My record could not be written. "))));
+        }
     }
 
     /// Reports the run's last state. Returns the task that continues it, if any.
@@ -85,7 +67,7 @@ final class Recovery {
         var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
         if (queue.isPresent() && resumable && !found.touched() && expiry.isOver(found)) {
             needsPerson(
-                    ledger.append(found.run(), foundAgain(found, AWAY)),
+                    recorder.append(found.run(), foundAgain(found, AWAY)),
                     "The plan was approved until " + Utc.day(found.request().expires())
                             + ", and nothing had been changed by then. To continue, somebody other than "
                             + found.request().asker() + " must agree.",
@@ -94,11 +76,11 @@ final class Recovery {
         }
         if (queue.isPresent() && resumable) {
             return permit(found).map(permit -> {
-                ledger.append(found.run(), foundAgain(found, AWAY));
+                recorder.append(found.run(), foundAgain(found, AWAY));
                 return () -> queue.get().execute(permit, found.run());
             });
         }
-        var now = ledger.append(found.run(), foundAgain(found, AWAY));
+        var now = recorder.append(found.run(), foundAgain(found, AWAY));
         if (now.state() == RunState.WAITING) {
             compare(now);
         } else if (queue.isEmpty()) {
@@ -124,7 +106,7 @@ final class Recovery {
         if (Ruling.of(found.request(), found.votes(), clock.now()) instanceof Ruling.Permitted(var permit)) {
             return Optional.of(permit);
         }
-        ledger.append(
+        recorder.append(
                 found.run(),
                 new RunEvent.Closed(
                         RunState.FAILED,
@@ -138,7 +120,7 @@ final class Recovery {
     private void compare(Progress waiting) {
         var risk = waiting.request().plan().risk();
         if (!policy.rule(waiting.request().plan()).equals(waiting.request().rule())) {
-            ledger.append(
+            recorder.append(
                     waiting.run(),
                     new RunEvent.Closed(
                             RunState.VOID,
@@ -151,6 +133,6 @@ final class Recovery {
     }
 
     private void needsPerson(Progress progress, String why, List<String> choices) {
-        ledger.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
+        recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
     }
 }

@@ -13,15 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Resolves which cluster is meant in a room. A cluster that is not bound to the room does not exist there.
 final class Rooms {
     private static final int MOST_BUTTONS = 5;
 
-    private final Map<ClusterName, RunQueue> queues;
+    private final Map<ClusterName, RunQueue> queues = new LinkedHashMap<>();
 
-    Rooms(Map<ClusterName, RunQueue> queues) {
-        this.queues = new LinkedHashMap<>(queues);
+    Rooms(List<RunQueue> all) {
+        all.forEach(queue -> queues.put(queue.name(), queue));
     }
 
     sealed interface Found {}
@@ -36,25 +37,24 @@ final class Rooms {
 
     SortedSet<String> all() {
         var rooms = new TreeSet<String>();
-        queues.values()
-                .forEach(queue -> rooms.addAll(queue.cluster().inventory().rooms()));
+        queues.values().forEach(queue -> rooms.addAll(queue.inventory().rooms()));
         return rooms;
     }
 
     /// Returns the room's clusters. A private message covers every cluster that has a room in that chat.
     List<RunQueue> in(Incoming incoming) {
         var place = incoming.place();
-        return queues.values().stream()
-                .filter(queue -> incoming.manner() == Incoming.Manner.PRIVATE
-                        ? queue.roomIn(place.chat()).isPresent()
-                        : queue.cluster().inventory().rooms().contains(place.room()))
-                .toList();
+        return incoming.manner() == Incoming.Manner.PRIVATE
+                ? queues.values().stream()
+                        .filter(queue -> queue.roomIn(place.chat()).isPresent())
+                        .toList()
+                : boundTo(place.room());
     }
 
     /// Returns the clusters that are bound to this room.
     List<RunQueue> boundTo(String room) {
         return queues.values().stream()
-                .filter(queue -> queue.cluster().inventory().rooms().contains(room))
+                .filter(queue -> queue.inventory().rooms().contains(room))
                 .toList();
     }
 
@@ -81,18 +81,18 @@ final class Rooms {
         var place = incoming.place();
         var here = in(incoming);
         if (here.isEmpty()) {
-            return no(
+            return notFound(
                     "No cluster is bound to this room.",
                     "Add `" + place.room() + "` to a cluster's `rooms`, or go to its room.");
         }
         var fits = in(incoming, named);
         if (fits.isEmpty()) {
-            return no(
+            return notFound(
                     "There is no cluster `" + named.orElseThrow() + "` in this room.", "Here are " + names(here) + ".");
         }
         return fits.size() == 1
                 ? new One(fits.getFirst())
-                : no("This room has several clusters.", "Say which with `on CLUSTER`: " + names(here) + ".");
+                : notFound("This room has several clusters.", "Say which with `on CLUSTER`: " + names(here) + ".");
     }
 
     /// The same question for each cluster of the room, as far as a row of buttons goes.
@@ -106,7 +106,7 @@ final class Rooms {
     /// Returns the rooms of the run's cluster.
     List<String> of(Progress run) {
         return queue(run.request().plan().ask().cluster())
-                .map(queue -> queue.cluster().inventory().rooms())
+                .map(queue -> queue.inventory().rooms())
                 .orElse(List.of());
     }
 
@@ -116,11 +116,10 @@ final class Rooms {
     }
 
     private static String names(List<RunQueue> queues) {
-        return String.join(
-                ", ", queues.stream().map(queue -> queue.name().value()).toList());
+        return queues.stream().map(queue -> queue.name().value()).collect(Collectors.joining(", "));
     }
 
-    private static No no(String why, String instead) {
-        return new No(new Refusal("I did nothing.", why, instead));
+    private static No notFound(String why, String instead) {
+        return new No(Refusals.nothingDone(why, instead));
     }
 }

@@ -4,12 +4,10 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -19,8 +17,6 @@ import dev.quorate.core.watch.PlannedEffects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,37 +29,26 @@ final class RunQueue {
 
     private final LastSeen seen;
     private final Watched cluster;
-    private final Ledger ledger;
-    private final ApproverCheck approverCheck;
-    private final Store store;
-    private final Function<Inventory, Planner> planners;
+    private final RunContext context;
     private final Clock clock;
-    private final BooleanSupplier goingDown;
     private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
     private Duration begun;
 
-    RunQueue(
-            Watched cluster,
-            Ledger ledger,
-            ApproverCheck approverCheck,
-            Store store,
-            Function<Inventory, Planner> planners,
-            Clock clock,
-            BooleanSupplier goingDown) {
+    RunQueue(Watched cluster, RunContext context) {
         seen = new LastSeen(cluster.etcd());
         this.cluster = new Watched(cluster.names(), seen, cluster.hosts());
-        this.ledger = ledger;
-        this.approverCheck = approverCheck;
-        this.store = store;
-        this.planners = planners;
-        this.clock = clock;
-        this.goingDown = goingDown;
+        this.context = context;
+        this.clock = context.clock();
         this.begun = clock.elapsed();
     }
 
     ClusterName name() {
         return cluster.inventory().name();
+    }
+
+    Inventory inventory() {
+        return cluster.inventory();
     }
 
     Watched cluster() {
@@ -96,7 +81,7 @@ final class RunQueue {
 
     /// The run that holds the run queue, from its permit to its end.
     Optional<Progress> holder() {
-        return ledger.open(name()).stream()
+        return context.recorder().open(name()).stream()
                 .filter(progress -> progress.state().underWay())
                 .findFirst();
     }
@@ -120,7 +105,7 @@ final class RunQueue {
     /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.
     Optional<String> shortage() {
         try {
-            var room = store.disk().room();
+            var room = context.store().disk().room();
             return room.isShort()
                     ? Optional.of("Only " + room.text() + ", and a new run needs " + room.needed()
                             + " for its record and its snapshots")
@@ -145,7 +130,7 @@ final class RunQueue {
     /// Records why the run continues, and executes it if that is enough. Returns its progress at that point.
     synchronized Progress execute(Permit permit, RunId run, RunEvent why) {
         begun = clock.elapsed();
-        var now = ledger.append(run, why);
+        var now = context.recorder().append(run, why);
         if (now.state() == RunState.RUNNING) {
             execute(permit, run);
         }
@@ -154,7 +139,7 @@ final class RunQueue {
 
     /// Runs the plan in a thread of its own.
     synchronized void execute(Permit permit, RunId run) {
-        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, planners, clock, goingDown);
+        var runner = new Runner(permit, run, cluster, context);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
             cluster.names().hold(planned);
@@ -168,7 +153,7 @@ final class RunQueue {
 
     /// Returns the run that is recorded as running but that no thread executes, because a write to its record failed.
     synchronized Optional<Progress> abandoned() {
-        return goingDown.getAsBoolean()
+        return context.goingDown().getAsBoolean()
                         || runnerThread.filter(Thread::isAlive).isPresent()
                         || clock.elapsed().compareTo(begun.plus(AGAIN)) < 0
                 ? Optional.empty()

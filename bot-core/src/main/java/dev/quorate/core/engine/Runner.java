@@ -10,12 +10,9 @@ import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Detail;
-import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Next;
 import dev.quorate.core.run.Progress;
@@ -25,7 +22,6 @@ import dev.quorate.core.run.RunState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,55 +32,45 @@ final class Runner {
 
     private final Permit permit;
     private final RunId run;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Clock clock;
     private final StepRunner steps;
     private final Halts halts;
-    private final ApproverCheck approverCheck;
+    private final ApproverCheck approvers;
     private final Watched cluster;
     private final BooleanSupplier goingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
     private long passed;
 
-    Runner(
-            Permit permit,
-            RunId run,
-            Watched cluster,
-            Ledger ledger,
-            ApproverCheck approverCheck,
-            Store store,
-            Function<Inventory, Planner> planners,
-            Clock clock,
-            BooleanSupplier goingDown) {
+    Runner(Permit permit, RunId run, Watched cluster, RunContext context) {
         this.permit = permit;
         this.run = run;
-        this.ledger = ledger;
-        this.approverCheck = approverCheck;
         this.cluster = cluster;
-        this.clock = clock;
-        this.goingDown = goingDown;
-        this.halts = new Halts(
-                run, ledger, cluster, new FurthestSeen(store.sightings(), ledger.lineages()), planners, clock);
-        this.steps = new StepRunner(permit.plan(), run, cluster, ledger, store, halts, clock, goingDown);
+        recorder = context.recorder();
+        approvers = context.approvers();
+        clock = context.clock();
+        goingDown = context.goingDown();
+        halts = new Halts(run, recorder, cluster, context.revisions(), context.planners(), clock);
+        steps = new StepRunner(permit.plan(), run, cluster, context, halts);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
     void execute() {
         try (steps) {
-            var order = ledger.journal().entries(run).getLast().event();
-            var onward = goingDown.getAsBoolean() || passesApproverCheck(ledger.progress(run));
+            var order = recorder.entries(run).getLast().event();
+            var onward = goingDown.getAsBoolean() || passesApproverCheck(recorder.progress(run));
             if (onward && (order instanceof RunEvent.RetryAsked || order instanceof RunEvent.Resumed)) {
-                steps.goOnAgain(ledger.progress(run));
+                steps.goOnAgain(recorder.progress(run));
             }
             for (var isRetry = order instanceof RunEvent.RetryAsked; onward; isRetry = false) {
-                onward = continueRun(ledger.progress(run), isRetry);
+                onward = continueRun(recorder.progress(run), isRetry);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             park();
         } catch (Journal.JournalException e) {
             LOG.error("run {} is halted: its record cannot be written", run, e);
-            ledger.reportFailure(
+            recorder.reportFailure(
                     run,
                     "Run " + run
                             + " is halted, because its record cannot be written: "
@@ -103,7 +89,7 @@ final class Runner {
     private boolean passesApproverCheck(Progress progress) {
         var objection = Next.of(progress) instanceof Next.GiveUp
                 ? Optional.<String>empty()
-                : approverCheck.objection(progress, cluster.inventory().rooms());
+                : approvers.objection(progress, cluster.inventory().rooms());
         objection.ifPresent(why -> hold(progress, why));
         passed = progress.sequence();
         return objection.isEmpty();
@@ -139,7 +125,7 @@ final class Runner {
             case Next.Prove(var mark) -> isRetry ? steps.proveAgain(mark) : steps.prove(mark);
             case Next.FindOut(var mark) -> steps.findOut(mark);
             case Next.Stop _ -> {
-                ledger.append(
+                recorder.append(
                         run,
                         new RunEvent.Stopped(Sentences.lines(
                                 HaltedRunText.of(progress) + HaltedRunText.ofKubelets(progress),
@@ -148,8 +134,7 @@ final class Runner {
             }
             case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.takeBack();
             case Next.Ask _ -> steps.ask(progress);
-            case Next.Finish _ ->
-                close(RunState.DONE, Summary.done(progress, ledger.journal().entries(run), clock.now()));
+            case Next.Finish _ -> close(RunState.DONE, Summary.done(progress, recorder.entries(run), clock.now()));
             case Next.GiveUp _ -> giveUp(progress);
             case Next.Wait _, Next.Nothing _ -> false;
         };
@@ -176,7 +161,7 @@ final class Runner {
 
     private String whyTakenBack() {
         var why = "";
-        for (var entry : ledger.journal().entries(run)) {
+        for (var entry : recorder.entries(run)) {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
             } else if (entry.event().equals(Halts.TAKEN_BACK)) {
@@ -199,14 +184,14 @@ final class Runner {
         var dependents = steps.restoreDependents(
                 progress,
                 () -> progress.phase() != Progress.Phase.GIVEN_UP
-                        && approverCheck
+                        && approvers
                                 .objection(progress, cluster.inventory().rooms())
                                 .isEmpty());
         return close(
                 isVoid(progress) ? RunState.VOID : RunState.FAILED,
                 Sentences.lines(
                         HaltedRunText.afterAbort(progress, stopped.keySet()) + whyTakenBack() + dependents,
-                        SetAsideText.of(permit.plan(), ledger.journal().entries(run))
+                        SetAsideText.of(permit.plan(), recorder.entries(run))
                                 + HaltedRunText.leftAfterAbort(progress)
                                 + HaltedRunText.ofData(seen, stopped)
                                 + SetAsideText.stranded(seen)));
@@ -217,14 +202,14 @@ final class Runner {
     }
 
     private boolean close(RunState state, String summary) {
-        ledger.append(run, new RunEvent.Closed(state, summary));
+        recorder.append(run, new RunEvent.Closed(state, summary));
         return false;
     }
 
     private void park() {
-        var progress = ledger.progress(run);
+        var progress = recorder.progress(run);
         if (progress.state() == RunState.RUNNING) {
-            ledger.append(run, new RunEvent.Parked(HaltedRunText.of(progress)));
+            recorder.append(run, new RunEvent.Parked(HaltedRunText.of(progress)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
@@ -18,9 +19,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
-import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Drift;
-import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.Reboot;
@@ -57,10 +56,10 @@ final class StepRunner implements AutoCloseable {
 
     private final Plan plan;
     private final RunId run;
-    private final Ledger ledger;
+    private final Ledger recorder;
     private final Clock clock;
     private final BooleanSupplier goingDown;
-    private final Looks looks;
+    private final Looks observer;
     private final GatedStarts gate;
     private final ActionExecutor executor;
     private final TrialGate trials;
@@ -74,31 +73,24 @@ final class StepRunner implements AutoCloseable {
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
     private Optional<Polling> unready = Optional.empty();
 
-    StepRunner(
-            Plan plan,
-            RunId run,
-            Watched cluster,
-            Ledger ledger,
-            Store store,
-            Halts halts,
-            Clock clock,
-            BooleanSupplier goingDown) {
+    StepRunner(Plan plan, RunId run, Watched cluster, RunContext context, Halts halts) {
         this.plan = plan;
         this.run = run;
-        this.ledger = ledger;
-        this.clock = clock;
-        this.goingDown = goingDown;
-        this.looks = new Looks(plan, cluster, clock);
-        var past = new FurthestSeen(store.sightings(), ledger.lineages());
-        this.gate =
-                new GatedStarts(plan, looks, seen -> past.recall(seen, cluster.inventory()), clock, this::isHeldBack);
+        this.recorder = context.recorder();
+        this.clock = context.clock();
+        this.goingDown = context.goingDown();
+        this.observer = new Looks(plan, cluster, clock);
+        var past = context.revisions();
+        this.gate = new GatedStarts(
+                plan, observer, seen -> past.recall(seen, cluster.inventory()), clock, this::isHeldBack);
         this.executor = new ActionExecutor(cluster, gate);
         this.deferrals = new Deferrals(clock);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
-        this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, store.spool());
+        this.hostLog = new HostLogRecorder(
+                run, cluster.hosts(), recorder, context.store().spool());
         this.halts = halts;
-        this.comeback = new Comeback(clock, how -> tell(ledger.progress(run).mark(), how));
-        this.reboots = new Reboots(plan, run, ledger, looks, executor, clock);
+        this.comeback = new Comeback(clock, how -> tell(recorder.progress(run).mark(), how));
+        this.reboots = new Reboots(plan, run, recorder, observer, executor, clock);
     }
 
     /// Begins a step that has not been attempted yet.
@@ -122,7 +114,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     private boolean change(Progress progress, StepAttempt attempt, ClusterState seen) throws InterruptedException {
-        if (attempt.undoesRestore() && attempt.hasRestoreServed(looks.withAllData(looks.atAll()))) {
+        if (attempt.undoesRestore() && attempt.hasRestoreServed(observer.withAllData(observer.atAll()))) {
             return halts.cannotUndo("The restored cluster has had a leader, so clients may have written to it. An undo"
                     + " would take those writes away, and I do not go on with it.");
         }
@@ -147,7 +139,7 @@ final class StepRunner implements AutoCloseable {
         var readiness = trials.tryFrom(mark, seen);
         var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
         return readiness.isReady()
-                || waitsForReturn(looks.atAll())
+                || waitsForReturn(observer.atAll())
                 || refused(progress, mark, why.substring(0, why.length() - 1), false);
     }
 
@@ -163,7 +155,7 @@ final class StepRunner implements AutoCloseable {
             return waitsForReturn(seen);
         }
         wait.pause();
-        looks.outdate();
+        observer.outdate();
         return true;
     }
 
@@ -172,23 +164,23 @@ final class StepRunner implements AutoCloseable {
         if (hasRebooted()) {
             return true;
         }
-        if (!comeback.lasts(ledger.progress(run), seen)) {
+        if (!comeback.lasts(recorder.progress(run), seen)) {
             return false;
         }
         clock.pause(Comeback.PAUSE);
-        looks.outdate();
+        observer.outdate();
         return true;
     }
 
     /// Visits all hosts, because a reboot of any of them may be why a step fails.
     private boolean hasRebooted() throws InterruptedException {
-        var progress = ledger.progress(run);
-        return !progress.mark().isBack() && Reboots.areIn(progress, looks.everywhere());
+        var progress = recorder.progress(run);
+        return !progress.mark().isBack() && Reboots.areIn(progress, observer.everywhere());
     }
 
     private boolean afterReboot(Mark mark) throws InterruptedException {
         hostLog.end(mark);
-        var progress = ledger.progress(run);
+        var progress = recorder.progress(run);
         return switch (reboots.putBack(progress, comeback)) {
             case Reboots.Onward _ -> true;
             case Reboots.Stuck(var why) -> halts.halt(progress, why);
@@ -197,13 +189,13 @@ final class StepRunner implements AutoCloseable {
 
     /// A look takes time, and somebody may have said stop meanwhile. The run loop then halts on its next iteration.
     private boolean isHeldBack() {
-        return goingDown.getAsBoolean() || ledger.progress(run).stopAsked();
+        return goingDown.getAsBoolean() || recorder.progress(run).stopAsked();
     }
 
     /// After `retry`, a unit that has ended for good since its start is started again. Waiting would not bring it up.
     boolean proveAgain(Mark mark) throws InterruptedException {
         var effects = moveTo(mark).action().effects();
-        var seen = looks.again();
+        var seen = observer.again();
         var ended = effects.starts()
                 .flatMap(_ -> effects.host())
                 .flatMap(seen::unit)
@@ -220,7 +212,7 @@ final class StepRunner implements AutoCloseable {
         Optional<Duration> holdsSince = Optional.empty();
         var since = clock.elapsed();
         while (true) {
-            var seen = looks.waiting(since);
+            var seen = observer.waiting(since);
             var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> tell(mark, how)));
             begun = Optional.of(wait);
             hostLog.flush(mark);
@@ -240,7 +232,7 @@ final class StepRunner implements AutoCloseable {
                     if (attempt.isLook() ? isHeldBack() : goingDown.getAsBoolean()) {
                         return true;
                     }
-                    var progress = ledger.progress(run);
+                    var progress = recorder.progress(run);
                     var patient = comeback.lasts(progress, seen) && !progress.stopAsked();
                     // A learner may take an hour to catch up, but not while nobody serves.
                     var isOutage = attempt.isLook() && comeback.isQuorumOverdue(progress, seen);
@@ -256,7 +248,7 @@ final class StepRunner implements AutoCloseable {
                     }
                 }
             }
-            looks.visitAgain(step.action());
+            observer.visitAgain(step.action());
             wait.pause();
         }
     }
@@ -270,13 +262,13 @@ final class StepRunner implements AutoCloseable {
         Optional<Duration> clearSince = Optional.empty();
         var told = 0;
         while (true) {
-            var seen = looks.waiting(since);
+            var seen = observer.waiting(since);
             switch (attempt.proof(seen)) {
                 case Verdict.Holds(var words) -> {
                     return verified(mark, words, seen, false);
                 }
                 case Verdict.Not(var why, _) -> {
-                    var progress = ledger.progress(run);
+                    var progress = recorder.progress(run);
                     if (Reboots.areIn(progress, seen)) {
                         return afterReboot(mark);
                     }
@@ -305,14 +297,14 @@ final class StepRunner implements AutoCloseable {
                     }
                 }
             }
-            looks.visitAgain(attempt.action());
+            observer.visitAgain(attempt.action());
             wait.pause();
         }
     }
 
     /// Retries a few times. Then a person decides, and is shown the last answer.
     private boolean notDone(Mark mark, String why) {
-        var progress = ledger.progress(run);
+        var progress = recorder.progress(run);
         if (new StepAttempt(plan, mark).blocks() && brokeOff()) {
             return go(new RunEvent.Failed(
                     mark,
@@ -329,14 +321,13 @@ final class StepRunner implements AutoCloseable {
     /// Whether our call went out and got no result, and nobody has asked for another since. It may be what has killed
     /// the member, so it is not repeated unasked.
     private boolean brokeOff() {
-        return ledger.journal().entries(run).reversed().stream()
-                .map(Entry::event)
+        return recorder.eventsNewestFirst(run)
                 .takeWhile(event -> !(event instanceof RunEvent.Intended || event instanceof RunEvent.RetryAsked))
                 .anyMatch(RunEvent.Unknown.class::isInstance);
     }
 
     private void tell(Mark mark, String how) {
-        ledger.append(run, new RunEvent.Advanced(mark, how));
+        recorder.append(run, new RunEvent.Advanced(mark, how));
     }
 
     /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
@@ -351,7 +342,7 @@ final class StepRunner implements AutoCloseable {
 
     private StepAttempt moveTo(Mark mark) {
         var attempt = new StepAttempt(plan, mark);
-        looks.moveTo(attempt.step());
+        observer.moveTo(attempt.step());
         return attempt;
     }
 
@@ -362,13 +353,13 @@ final class StepRunner implements AutoCloseable {
         unready = Optional.empty();
         var aside = attempt.action().as(Action.SetAside.class);
         var extent = aside.isPresent()
-                ? SetAsideText.note(looks.atData(seen), aside.get().host())
+                ? SetAsideText.note(observer.atData(seen), aside.get().host())
                 : Optional.<String>empty();
-        if (!ledger.begin(run, new RunEvent.Intended(mark))) {
+        if (!recorder.begin(run, new RunEvent.Intended(mark))) {
             return true;
         }
         var actions = attempt.actions(seen);
-        looks.willAct(actions);
+        observer.willAct(actions);
         return switch (executor.on(mark, actions, seen, plan.focus(), deadline, saving(mark, seen))) {
             case ActionExecutor.Sent(var acted) -> record(attempt, acted, extent);
             case ActionExecutor.Barred barred -> barred(attempt, barred);
@@ -380,7 +371,7 @@ final class StepRunner implements AutoCloseable {
         var mark = attempt.mark();
         var why = StartText.halted(barred.host(), barred.verdict());
         hostLog.end(mark);
-        var seen = looks.again();
+        var seen = observer.again();
         var isMissing = barred.verdict() instanceof StartVerdict.Unknown;
         if (isMissing && isHeldBack()) {
             return go(new RunEvent.NotDone(mark, why));
@@ -397,7 +388,7 @@ final class StepRunner implements AutoCloseable {
     private boolean record(StepAttempt attempt, HostPort.Acted acted, Optional<String> extent)
             throws InterruptedException {
         var mark = attempt.mark();
-        acted.view().ifPresent(looks::actedAndSaw);
+        acted.view().ifPresent(observer::actedAndSaw);
         hostLog.flush(mark);
         return switch (acted.outcome()) {
             case Outcome.Done(var notes) ->
@@ -407,7 +398,7 @@ final class StepRunner implements AutoCloseable {
             case Outcome.NotNow(var why) -> isHeldBack() ? go(new RunEvent.NotDone(mark, why)) : deferred(mark, why);
             case Outcome.Refused(var why) -> {
                 hostLog.end(mark);
-                var after = looks.again();
+                var after = observer.again();
                 yield attempt.proof(after) instanceof Verdict.Holds
                         ? go(new RunEvent.Acted(mark, List.of(why)))
                         : waitsForReturn(after) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
@@ -416,7 +407,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     private boolean deferred(Mark mark, String why) throws InterruptedException {
-        var earlier = ledger.progress(run).deferrals();
+        var earlier = recorder.progress(run).deferrals();
         var pause = deferrals.after(earlier);
         if (pause.isEmpty()) {
             return go(new RunEvent.Failed(mark, why + ", " + (earlier + 1) + " times", false));
@@ -444,17 +435,17 @@ final class StepRunner implements AutoCloseable {
     }
 
     String restoreDependents(Progress progress, BooleanSupplier mayAct) throws InterruptedException {
-        return new DependentsAfterAbort(progress, mayAct, ledger, looks, executor, clock).restore();
+        return new DependentsAfterAbort(progress, mayAct, recorder, observer, executor, clock).restore();
     }
 
     /// Asks a person what to do about the step that has failed.
     boolean ask(Progress progress) throws InterruptedException {
-        return halts.failed(progress, looks.atAll(), hopeless);
+        return halts.failed(progress, observer.atAll(), hopeless);
     }
 
     private boolean go(RunEvent event) {
         unready = Optional.empty();
-        ledger.append(run, event);
+        recorder.append(run, event);
         return true;
     }
 
@@ -466,10 +457,10 @@ final class StepRunner implements AutoCloseable {
         var visited = seen.hosts().stream()
                 .filter(host -> !host.evidence().at().isBefore(seen.at()))
                 .count();
-        var sources = seen.endpoints().size() + " endpoints and " + visited + (visited == 1 ? " host" : " hosts");
-        var evidence = new Evidence(seen.at(), sources, looks.age());
+        var sources = seen.endpoints().size() + " endpoints and " + Amounts.count(visited, "host");
+        var evidence = new Evidence(seen.at(), sources, observer.age());
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : quorumOnHosts(seen);
-        comeback.proven(ledger.progress(run), seen);
+        comeback.proven(recorder.progress(run), seen);
         reboots.proven();
         return go(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
     }
@@ -486,20 +477,20 @@ final class StepRunner implements AutoCloseable {
     /// Returns a look without drift, one that shows a reboot, or the last look if the drift did not go away.
     private ClusterState settled(Progress progress, Mark mark) throws InterruptedException {
         var wait = new Polling(clock, SETTLE);
-        var seen = looks.before(mark);
+        var seen = observer.before(mark);
         while (!Drift.of(progress, seen.fingerprint()).isEmpty()
                 && !Reboots.areIn(progress, seen)
                 && !isHeldBack()
                 && (comeback.lasts(progress, seen) || wait.more())) {
             wait.pause();
-            seen = looks.everywhere();
+            seen = observer.everywhere();
         }
         return seen;
     }
 
     @Override
     public void close() {
-        looks.close();
+        observer.close();
         hostLog.close();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Tries the peer port for each member whose etcd runs and does not take part. A healthy cluster costs nothing.
-record PeerPorts(Trials trials) {
+record PeerPorts(Trials prober) {
 
     /// Returns the blocked ports by the host that they cut off.
     Map<Address, List<BlockedPort>> blockedIn(ClusterState seen) throws InterruptedException {
@@ -26,7 +26,7 @@ record PeerPorts(Trials trials) {
                 .toList();
         var paths = PeerPaths.of(
                 ailing, ailing.stream().map(Need.Startable::peerUrl).collect(Collectors.toSet()), seen);
-        var blocked = paths.blocked(trials.probe(paths.probes().toList()));
+        var blocked = paths.blocked(prober.probe(paths.probes().toList()));
         var result = new HashMap<Address, List<BlockedPort>>();
         for (var member : ailing) {
             var own = blocked.stream()

@@ -10,12 +10,9 @@ public record Store(
         Spool spool,
         Sightings sightings,
         IncidentJournal incidents) {
-    public Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk, Spool spool, Sightings sightings) {
-        this(journal, outbox, inbox, disk, spool, sightings, IncidentJournal.NONE);
-    }
 
     public Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk, Spool spool) {
-        this(journal, outbox, inbox, disk, spool, Sightings.NONE);
+        this(journal, outbox, inbox, disk, spool, Sightings.NONE, IncidentJournal.NONE);
     }
 
     public Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk) {

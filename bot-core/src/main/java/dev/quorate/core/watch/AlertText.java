@@ -81,13 +81,13 @@ final class AlertText {
     }
 
     /// For alerts of one topic in which the watch finds nothing.
-    static Report alone(Topic topic, List<Firing> alerts, Sight sight) {
-        var seen = sight.seen();
+    static Report alone(Topic topic, List<Firing> alerts, Sight poll) {
+        var seen = poll.seen();
         var rows = new ArrayList<Report.Row>();
         rows.add(Report.Row.headline(
                 topic.equals(OTHER)
                         ? SOURCE + " has an alert for " + seen.name() + " that I cannot check."
-                        : StateLine.of(seen, sight.findings())));
+                        : StateLine.of(seen, poll.findings())));
         rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, alerts, seen)));
         alerts.stream()
                 .limit(QUOTED)

@@ -8,19 +8,6 @@ import java.util.Optional;
 /// What the watch has last seen. Every method answers from memory, and dials nothing.
 public interface Board {
 
-    /// For a bot that stands by.
-    Board EMPTY = new Board() {
-        @Override
-        public List<ClusterView> clusters() {
-            return List.of();
-        }
-
-        @Override
-        public Duration lag() {
-            return Duration.ZERO;
-        }
-    };
-
     /// In the order of the configuration.
     List<ClusterView> clusters();
 

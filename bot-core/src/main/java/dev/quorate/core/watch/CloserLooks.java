@@ -31,12 +31,12 @@ final class CloserLooks {
 
     /// A look fits every sight with the same situation.
     private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
-        static Situation of(Sight sight) {
+        static Situation of(Sight poll) {
             return new Situation(
-                    sight.seen().health() instanceof ClusterHealth.Clear,
-                    Sight.down(sight.seen()),
-                    sight.losses(),
-                    sight.seen().exam().underWay().map(OpenRun::state).stream().toList());
+                    poll.seen().health() instanceof ClusterHealth.Clear,
+                    Sight.down(poll.seen()),
+                    poll.losses(),
+                    poll.seen().exam().underWay().map(OpenRun::state).stream().toList());
         }
 
         boolean isUrgent() {
@@ -44,16 +44,8 @@ final class CloserLooks {
         }
     }
 
-    /// A look that runs from now on.
-    private final class Begun {
-        private final Situation situation;
-        private final CompletableFuture<Optional<ClusterState>> result;
-
-        Begun(Sight sight, Situation situation) {
-            this.situation = situation;
-            result = CompletableFuture.supplyAsync(() -> inTurn(sight, situation), threads);
-        }
-    }
+    /// An observation that was started in this situation.
+    private record Begun(Situation situation, CompletableFuture<Optional<ClusterState>> result) {}
 
     private final ClusterReader cluster;
     private final Surroundings around;
@@ -84,8 +76,8 @@ final class CloserLooks {
     /// Waits for `first` if the look begins now, else for `further`. Empty if it takes longer, fails, or has to wait
     /// for its
     /// turn.
-    Optional<ClusterState> await(Sight sight, Duration first, Duration further) throws InterruptedException {
-        var situation = Situation.of(sight);
+    Optional<ClusterState> await(Sight poll, Duration first, Duration further) throws InterruptedException {
+        var situation = Situation.of(poll);
         var isNew = begun.filter(look -> look.situation.equals(situation)).isEmpty();
         if (isNew) {
             if (begun.filter(look -> !look.result.isDone() && (look.situation.isUrgent() || !situation.isUrgent()))
@@ -93,7 +85,8 @@ final class CloserLooks {
                 return Optional.empty();
             }
             hasHadItsRound = false;
-            begun = Optional.of(new Begun(sight, situation));
+            begun = Optional.of(
+                    new Begun(situation, CompletableFuture.supplyAsync(() -> inTurn(poll, situation), threads)));
         }
         try {
             var seen = begun.orElseThrow().result.get((isNew ? first : further).toMillis(), TimeUnit.MILLISECONDS);
@@ -102,32 +95,32 @@ final class CloserLooks {
         } catch (TimeoutException _) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            LOG.error("the look at the hosts of {} has failed", sight.seen().name(), e.getCause());
+            LOG.error("the look at the hosts of {} has failed", poll.seen().name(), e.getCause());
             hasHadItsRound = true;
             return Optional.empty();
         }
     }
 
-    private Optional<ClusterState> inTurn(Sight sight, Situation situation) {
+    private Optional<ClusterState> inTurn(Sight poll, Situation situation) {
         try {
             return situation.isUrgent()
-                    ? Optional.of(pacing.looking(Pacing.Look.OUTAGE, () -> closerLook(sight)))
-                    : pacing.examining(() -> closerLook(sight));
+                    ? Optional.of(pacing.looking(Pacing.Look.OUTAGE, () -> closerLook(poll)))
+                    : pacing.examining(() -> closerLook(poll));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }
 
-    private ClusterState closerLook(Sight sight) throws InterruptedException {
-        var focus = sight.serves() ? sight.planned().focus() : List.<HostFocus>of();
+    private ClusterState closerLook(Sight poll) throws InterruptedException {
+        var focus = poll.serves() ? poll.planned().focus() : List.<HostFocus>of();
         var look = new Observer(around.clock())
                 .observe(
                         cluster,
                         new Purpose.Answer(focus, around.remembering()),
                         Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
         var vitals = new HashMap<>(look.exam().endpoints());
-        vitals.replaceAll((endpoint, read) -> sight.seen()
+        vitals.replaceAll((endpoint, read) -> poll.seen()
                 .exam()
                 .of(endpoint)
                 .map(known -> together(known, read))

@@ -16,8 +16,8 @@ record Explanation(Report report, Set<String> marks, boolean isComplete, List<Re
         nextStep = List.copyOf(nextStep);
     }
 
-    static Explanation of(Trouble trouble, Report report) {
-        return new Explanation(report, trouble.marks().keySet(), true, List.of());
+    static Explanation of(Trouble fault, Report report) {
+        return new Explanation(report, fault.marks().keySet(), true, List.of());
     }
 
     Explanation advising(List<Report.Row> rows) {

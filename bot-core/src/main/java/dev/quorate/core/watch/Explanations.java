@@ -23,7 +23,7 @@ final class Explanations {
 
     private final ClusterReader cluster;
     private final Surroundings around;
-    private final CloserLooks closerLooks;
+    private final CloserLooks background;
     private final Duration every;
 
     /// The plan during which people were last called. It is not the repair of what they were called for.
@@ -33,61 +33,60 @@ final class Explanations {
 
     private record Examined(String signs, Advice advice) {}
 
-    Explanations(ClusterReader cluster, Watch.Common common, CloserLooks closerLooks) {
+    Explanations(ClusterReader cluster, Watch.Common common, CloserLooks background) {
         this.cluster = cluster;
-        this.closerLooks = closerLooks;
+        this.background = background;
         around = common.around();
-        every = common.settings().every();
+        every = common.every();
     }
 
     /// Returns the advice with the causes on the hosts, for as long as the same members are down.
-    Advice advice(Sight sight) {
-        return examined.filter(closer -> !Sight.isWhole(sight.seen())
-                        && sight.seen().exam().underWay().isEmpty()
-                        && closer.signs().equals(sight.signs()))
+    Advice advice(Sight poll) {
+        return examined.filter(closer -> !Sight.isWhole(poll.seen())
+                        && poll.seen().exam().underWay().isEmpty()
+                        && closer.signs().equals(poll.signs()))
                 .map(closer -> new Advice(
                         Stream.concat(
                                         closer.advice().findings().stream(),
-                                        sight.findings().stream().filter(Findings::isFromSnapshots))
+                                        poll.findings().stream().filter(Findings::isFromSnapshots))
                                 .toList(),
                         closer.advice().first()))
                 .orElseGet(() ->
-                        new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
+                        new Advisor(around.planners().apply(cluster.inventory()), poll.seen()).on(poll.findings()));
     }
 
     /// Empty if the closer look does not bear the trouble out, or is worth waiting for.
-    Optional<Explanation> of(Incidents.Question question, Sight sight) throws InterruptedException {
-        var own = about(question.topic(), sight.findings());
+    Optional<Explanation> of(Incidents.Question question, Sight poll) throws InterruptedException {
+        var own = about(question.topic(), poll.findings());
         // The hosts know nothing of snapshots.
         if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
-            var found = new Advisor(Planner.NONE, sight.seen()).on(own);
+            var found = new Advisor(Planner.NONE, poll.seen()).on(own);
             return Optional.of(Explanation.of(
-                            question.trouble(),
-                            Diagnose.of(sight.seen(), sight.findings(), found).about(own))
+                            question.fault(),
+                            Diagnose.of(poll.seen(), poll.findings(), found).about(own))
                     .advising(found.rows()));
         }
-        var plan = sight.seen()
+        var plan = poll.seen()
                 .exam()
                 .underWay()
                 .map(OpenRun::plan)
-                .filter(_ -> sight.planned().isExecuting());
+                .filter(_ -> poll.planned().isExecuting());
         if (!question.news().isEmpty()) {
             calledDuring = plan;
         } else if (plan.isPresent() && !plan.equals(calledDuring)) {
-            var report = beingRepaired(sight);
-            return Optional.of(Explanation.of(question.trouble(), report).advising(report.rows()));
+            var report = beingRepaired(poll);
+            return Optional.of(Explanation.of(question.fault(), report).advising(report.rows()));
         }
         var wait = every.multipliedBy(3).dividedBy(10);
         // A timeout may come from members that are only slow, which the closer look finds out.
         var isCertain = question.news().stream().anyMatch(Marks::isLostData)
                 || (question.news().stream().anyMatch(Marks::isOutage)
-                        && sight.silent(EndpointView.Silence.TIMEOUT).isEmpty());
+                        && poll.silent(EndpointView.Silence.TIMEOUT).isEmpty());
         var deadline = question.due().plus(isCertain ? wait : every.minus(wait));
         var left = Collections.min(List.of(wait, deadline.minus(around.clock().elapsed())));
-        var closer =
-                closerLooks.await(sight, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
+        var closer = background.await(poll, isCertain ? Collections.max(List.of(left, wait.dividedBy(2))) : wait, left);
         if (closer.isPresent()) {
-            return explain(question, sight, closer.get());
+            return explain(question, poll, closer.get());
         }
         var isOverdue = !question.news().isEmpty()
                 && (isCertain
@@ -95,25 +94,25 @@ final class Explanations {
                                 && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
         return isOverdue
                 ? Optional.of(new Explanation(
-                        IncidentText.withoutCause(sight),
-                        question.trouble().marks().keySet(),
+                        IncidentText.withoutCause(poll),
+                        question.fault().marks().keySet(),
                         false,
                         List.of()))
                 : Optional.empty();
     }
 
-    private Optional<Explanation> explain(Incidents.Question question, Sight sight, ClusterState seen) {
+    private Optional<Explanation> explain(Incidents.Question question, Sight poll, ClusterState seen) {
         var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
         var advice = advisor.advice();
         var all = advice.findings();
         if (question.topic().equals(Topic.MEMBERS)) {
-            examined = Optional.of(new Examined(sight.signs(), advice));
+            examined = Optional.of(new Examined(poll.signs(), advice));
             var losses =
-                    all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(sight, seen);
+                    all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(poll, seen);
             var shown = losses.isEmpty()
                     ? advice
                     : advisor.on(Stream.concat(losses.stream(), all.stream()).toList());
-            return new Troubles(sight.closer(seen, shown.findings()), every, false)
+            return new Troubles(poll.closer(seen, shown.findings()), every, false)
                     .members()
                     .filter(closer -> bearsOut(closer, question.news()))
                     .map(closer -> {
@@ -123,22 +122,22 @@ final class Explanations {
                     });
         }
         var shown = about(question.topic(), all);
-        var found = advisor.on(shown.isEmpty() ? about(question.topic(), sight.findings()) : shown);
+        var found = advisor.on(shown.isEmpty() ? about(question.topic(), poll.findings()) : shown);
         return Optional.of(Explanation.of(
-                        question.trouble(),
-                        Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
+                        question.fault(),
+                        Diagnose.of(seen, shown.isEmpty() ? poll.findings() : all, found)
                                 .about(found.findings()))
                 .advising(found.rows()));
     }
 
     /// Clients may have written the revision up again since the glance. And a diagnosis puts all that it finds on the
     /// hosts of an open plan down to that plan.
-    private static List<Finding> findHiddenLosses(Sight sight, ClusterState seen) {
-        var onOwnHosts = (sight.planned().down().isEmpty() || sight.planned().lostWrites())
+    private static List<Finding> findHiddenLosses(Sight poll, ClusterState seen) {
+        var onOwnHosts = (poll.planned().down().isEmpty() || poll.planned().lostWrites())
                 ? List.<Finding>of()
                 : about(Topic.MEMBERS, Findings.in(seen.with(seen.exam().beside(List.of()))));
         return Stream.concat(
-                        about(Topic.MEMBERS, sight.findings()).stream(),
+                        about(Topic.MEMBERS, poll.findings()).stream(),
                         onOwnHosts.stream().map(loss -> loss.withCures(List.of())))
                 .toList();
     }
@@ -157,11 +156,11 @@ final class Explanations {
                 .toList();
     }
 
-    private static Report beingRepaired(Sight sight) {
-        var run = sight.seen().exam().underWay().orElseThrow();
+    private static Report beingRepaired(Sight poll) {
+        var run = poll.seen().exam().underWay().orElseThrow();
         return Report.of(List.of(
                 Report.Row.headline(
-                        "Plan " + run.plan() + " is running on " + sight.seen().name() + "."),
+                        "Plan " + run.plan() + " is running on " + poll.seen().name() + "."),
                 Report.Row.text(run.title() + ". Its card shows how far it is.")));
     }
 }

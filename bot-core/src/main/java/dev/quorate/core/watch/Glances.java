@@ -56,12 +56,7 @@ final class Glances {
     private Duration sampleDue;
     private volatile Pacing.Ticket ticket = new Pacing.Ticket();
 
-    /// Lets a look that waits for its turn go first. Any thread may call it.
-    void hurry() {
-        ticket.hurry();
-    }
-
-    private Optional<Duration> shaken = Optional.empty();
+    private Optional<Duration> lastHandshakes = Optional.empty();
 
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
     Glances(ClusterReader cluster, Surroundings around, History history, Pacing pacing, Duration firstSample) {
@@ -78,9 +73,14 @@ final class Glances {
     /// others.
     Sight next(boolean fresh, boolean isSuspect) throws InterruptedException {
         var hadLost = hasLost();
-        var sight = take(fresh, isSuspect);
+        var result = take(fresh, isSuspect);
         // Another look that overlapped this one may have stored a later revision.
-        return (hasLost() && !hadLost) ? take(false, true) : sight;
+        return (hasLost() && !hadLost) ? take(false, true) : result;
+    }
+
+    /// Lets a poll that waits for its turn go first. Any thread may call it.
+    void hurry() {
+        ticket.hurry();
     }
 
     /// Whether the findings on load are too old to be judged by.
@@ -101,15 +101,15 @@ final class Glances {
         var kind = last.map(before ->
                         before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
                 .orElse(Pacing.Look.FIRST);
-        var glance = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, ticket, () -> {
+        var polled = pacing.looking(isSuspect ? Pacing.Look.SUSPECT : kind, ticket, () -> {
             ticket = new Pacing.Ticket();
             return observer.observe(briefly, Purpose.POLL);
         });
-        var runs = around.runs().apply(glance.name());
-        var signs = signs(glance, runs);
+        var runs = around.runs().apply(polled.name());
+        var signs = signs(polled, runs);
         var now = around.clock().elapsed();
         // Only some looks are stored, so the stored revision may be lower than both.
-        var higher = revisions.findHigher(glance).map(this::withPast);
+        var higher = revisions.findHigher(polled).map(this::withPast);
         var changed = higher.isPresent()
                 || last.filter(before -> !before.signs().equals(signs)).isPresent();
         if (fresh || changed) {
@@ -118,38 +118,38 @@ final class Glances {
         var sample = now.compareTo(sampleDue) >= 0
                 ? pacing.sampling(
                         (changed || isSuspect) ? Pacing.Look.SUSPECT : kind,
-                        glance.answered().size(),
-                        () -> vitals(glance, changed))
+                        polled.answered().size(),
+                        () -> vitals(polled, changed))
                 : Optional.<Map<Url, Vitals>>empty();
-        Sight sight;
+        Sight result;
         if (sample.isPresent()) {
-            sight = renewed(glance, runs, signs, sample.get(), true);
+            result = renewed(polled, runs, signs, sample.get(), true);
             var isUnderLoad =
-                    sight.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
+                    result.findings().stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD);
             sampleDue = now.plus(isUnderLoad ? UNDER_LOAD : pacing.betweenSamples());
         } else if (changed
                 || last.isEmpty()
                 || hasLost()
                 || hasScheduleChanged(last.get().seen())) {
             var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
-            sight = renewed(glance, runs, signs, known, false);
+            result = renewed(polled, runs, signs, known, false);
         } else {
-            sight = continued(glance, last.get());
+            result = continued(polled, last.get());
         }
-        last = Optional.of(sight);
-        return sight;
+        last = Optional.of(result);
+        return result;
     }
 
     private Sight renewed(
-            ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
+            ClusterState polled, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
             throws InterruptedException {
         var read = new ClusterState(
-                        glance.name(),
-                        glance.at(),
-                        glance.endpoints(),
+                        polled.name(),
+                        polled.at(),
+                        polled.endpoints(),
                         List.of(),
                         cluster.etcd().snapshots())
-                .with(around.schedules().apply(glance.name()))
+                .with(around.schedules().apply(polled.name()))
                 .with(new Examination(Map.of(), vitals, runs));
         history.note(read, sampled);
         history.noteLeaderAndAlarms(read);
@@ -157,7 +157,7 @@ final class Glances {
             noteDeletion(read);
         }
         var seen = withPast(read);
-        return sight(
+        return toResult(
                 seen, Findings.withSnapshots(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
     }
 
@@ -171,7 +171,7 @@ final class Glances {
         }
     }
 
-    private Sight sight(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
+    private Sight toResult(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
         var planned = around.planned().apply(seen.name());
         return new Sight(
                 seen,
@@ -223,26 +223,26 @@ final class Glances {
                 > 0;
     }
 
-    private Sight continued(ClusterState glance, Sight before) {
+    private Sight continued(ClusterState polled, Sight before) {
         var known = before.seen();
-        var seen = new ClusterState(known.name(), glance.at(), glance.endpoints(), List.of(), known.snapshots())
+        var seen = new ClusterState(known.name(), polled.at(), polled.endpoints(), List.of(), known.snapshots())
                 .with(known.before())
                 .with(known.lineage())
                 .with(known.schedule())
                 .with(known.exam());
         history.note(seen, false);
-        return sight(seen, before.findings(), before.signs(), before.defragmenting());
+        return toResult(seen, before.findings(), before.signs(), before.defragmenting());
     }
 
     /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.
-    private Map<Url, Vitals> vitals(ClusterState glance, boolean changed) throws InterruptedException {
-        if (glance.answered().isEmpty() && glance.endpoints().size() > 1) {
+    private Map<Url, Vitals> vitals(ClusterState polled, boolean changed) throws InterruptedException {
+        if (polled.answered().isEmpty() && polled.endpoints().size() > 1) {
             return Map.of();
         }
-        var ports = certificates(glance, changed);
+        var ports = certificates(polled, changed);
         var read = new ConcurrentHashMap<Url, Vitals>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.invokeAll(glance.endpoints().stream()
+            threads.invokeAll(polled.endpoints().stream()
                     .filter(Glances::mayHaveMetrics)
                     .map(view -> Executors.callable(() -> {
                         read.put(view.endpoint(), vitals(view.endpoint(), ports));
@@ -260,17 +260,18 @@ final class Glances {
     }
 
     /// A change may be a restart with new certificates.
-    private Examination certificates(ClusterState glance, boolean changed) throws InterruptedException {
+    private Examination certificates(ClusterState polled, boolean changed) throws InterruptedException {
         var now = around.clock().elapsed();
-        var due = shaken.map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
+        var due = lastHandshakes
+                .map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
                 .orElse(true);
         if (!due
-                || glance.endpoints().stream()
+                || polled.endpoints().stream()
                         .noneMatch(view -> view.endpoint().scheme().equals("https"))) {
             return Examination.NONE;
         }
-        shaken = Optional.of(now);
-        return observer.observe(cluster, new Purpose.MoreDetails(glance), Set.of(Detail.CERTIFICATES))
+        lastHandshakes = Optional.of(now);
+        return observer.observe(cluster, new Purpose.MoreDetails(polled), Set.of(Detail.CERTIFICATES))
                 .exam();
     }
 

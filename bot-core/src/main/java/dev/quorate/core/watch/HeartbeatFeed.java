@@ -17,18 +17,18 @@ final class HeartbeatFeed {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatFeed.class);
 
     private final DeadMansSwitch receiver;
-    private final Collection<Lookout> lookouts;
+    private final Collection<Lookout> watches;
     private final Predicate<ClusterName> isLateFor;
     private final Watch.Common common;
     private volatile Optional<String> obstacle = Optional.empty();
 
     HeartbeatFeed(
             DeadMansSwitch receiver,
-            Collection<Lookout> lookouts,
+            Collection<Lookout> watches,
             Predicate<ClusterName> isLateFor,
             Watch.Common common) {
         this.receiver = receiver;
-        this.lookouts = lookouts;
+        this.watches = watches;
         this.isLateFor = isLateFor;
         this.common = common;
     }
@@ -53,24 +53,22 @@ final class HeartbeatFeed {
                     why -> LOG.info("no heartbeat is sent: {}", why), () -> LOG.info("heartbeats are sent"));
         }
         obstacle = now;
-        return now.isPresent()
-                ? Collections.min(List.of(common.settings().every(), receiver.interval()))
-                : receiver.interval();
+        return now.isPresent() ? Collections.min(List.of(common.every(), receiver.interval())) : receiver.interval();
     }
 
     /// Returns why the watch might miss an outage now. One cluster that is out of sight has its own call, so that
     /// counts only if all are.
     private Optional<String> whyNotObserving() {
-        var watched = lookouts.stream()
-                .filter(lookout -> common.settings().speaksOf(lookout.name()))
+        var watched = watches.stream()
+                .filter(watch -> common.settings().speaksOf(watch.name()))
                 .toList();
-        if (!common.around().notebook().outbox().isOurs()) {
+        if (!common.isLeader()) {
             return Optional.of("I do not lead");
         }
         if (watched.isEmpty()) {
             return Optional.of("no cluster has `watch: true`");
         }
-        if (watched.stream().anyMatch(lookout -> !lookout.hasLooked() || isLateFor.test(lookout.name()))) {
+        if (watched.stream().anyMatch(watch -> !watch.hasLooked() || isLateFor.test(watch.name()))) {
             return Optional.of("I have not looked at every cluster in time");
         }
         return watched.stream().anyMatch(Lookout::seesCluster)

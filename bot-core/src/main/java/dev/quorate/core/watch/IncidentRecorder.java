@@ -33,7 +33,7 @@ public final class IncidentRecorder {
 
     private static final int MOST_UNSTORED = 10_000;
 
-    private final IncidentJournal journal;
+    private final IncidentJournal audit;
     private final Function<ClusterName, List<Progress>> openRuns;
     private final Clock clock;
     private final Map<IncidentId, Incident> recent = new LinkedHashMap<>();
@@ -46,8 +46,8 @@ public final class IncidentRecorder {
     /// Whether the last write failed, so that it may or may not have happened.
     private boolean isInDoubt;
 
-    public IncidentRecorder(IncidentJournal journal, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
-        this.journal = journal;
+    public IncidentRecorder(IncidentJournal audit, Function<ClusterName, List<Progress>> openRuns, Clock clock) {
+        this.audit = audit;
         this.openRuns = openRuns;
         this.clock = clock;
     }
@@ -59,9 +59,9 @@ public final class IncidentRecorder {
 
     /// Reads what was open when the last bot went down. An incident that cannot be read must not stop the watch.
     public void load() {
-        for (var id : journal.activeSince(clock.now().minus(KEPT_AFTER_END))) {
+        for (var id : audit.activeSince(clock.now().minus(KEPT_AFTER_END))) {
             try {
-                remember(new Incident(journal.entries(id)));
+                remember(new Incident(audit.entries(id)));
             } catch (Journal.JournalException e) {
                 LOG.warn("{} cannot be read, so I do not continue it", id, e);
             }
@@ -182,9 +182,9 @@ public final class IncidentRecorder {
     }
 
     private void write(IncidentEntry entry) {
-        var stored = isInDoubt ? journal.entries(entry.incident()).size() : entry.sequence() - 1;
+        var stored = isInDoubt ? audit.entries(entry.incident()).size() : entry.sequence() - 1;
         if (stored == entry.sequence() - 1) {
-            journal.append(entry);
+            audit.append(entry);
         } else if (stored < entry.sequence()) {
             LOG.error("the record lacks the events before this one, so it is not recorded: {}", entry);
         }

@@ -76,16 +76,16 @@ final class IncidentText {
 
     /// For a call that cannot wait for the hosts. It advises nothing, since the endpoints do not show which cure is
     /// safe.
-    static Report withoutCause(Sight sight) {
-        var certain = sight.findings().stream()
+    static Report withoutCause(Sight poll) {
+        var certain = poll.findings().stream()
                 .filter(finding -> Findings.isLostQuorum(finding)
                         || Findings.isLostData(finding)
                         || (finding.matters() && Topic.of(finding).isAboutData()))
                 .toList();
-        var rows = new ArrayList<>(List.of(Report.Row.headline(StateLine.of(sight.seen(), sight.findings()))));
+        var rows = new ArrayList<>(List.of(Report.Row.headline(StateLine.of(poll.seen(), poll.findings()))));
         certain.forEach(finding -> rows.add(Report.Row.text(finding.summary())));
-        var down = Sight.down(sight.seen());
-        sight.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);
+        var down = Sight.down(poll.seen());
+        poll.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("etcd does not serve me on "
                     + down.stream().map(Figures::foreign).collect(Collectors.joining(", ")) + "."));
@@ -93,7 +93,7 @@ final class IncidentText {
         rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
         rows.add(Report.Row.command("diagnose"));
         return Report.of(rows)
-                .about(sight.findings().stream()
+                .about(poll.findings().stream()
                         .filter(finding -> finding.matters()
                                 && !Findings.isFromSnapshots(finding)
                                 && !(finding.subject() instanceof Subject.Host))

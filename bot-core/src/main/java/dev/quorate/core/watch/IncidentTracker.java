@@ -30,7 +30,7 @@ record IncidentTracker(
     }
 
     /// Returns the message's incident. Alerts that etcd does not bear out, and the bot's own troubles, are none.
-    Optional<Incident> note(IncidentMessage message, Trouble trouble, Explanation found) {
+    Optional<Incident> note(IncidentMessage message, Trouble fault, Explanation found) {
         if (message.isOnlyAlerts() || message.topic().isAboutBot()) {
             return Optional.empty();
         }
@@ -38,7 +38,7 @@ record IncidentTracker(
                 .or(() -> reopen(message))
                 .orElseGet(() -> recorder.open(
                         new IncidentEvent.Opened(cluster, message.topic().name(), rooms, message.returned())));
-        var isCall = trouble.calls() && message.times() == 1 && !incident.hasCalledWith(message.id());
+        var isCall = fault.calls() && message.times() == 1 && !incident.hasCalledWith(message.id());
         var diagnosis = IncidentText.diagnosis(found);
         var isNew =
                 incident.diagnosis().filter(last -> isAlike(last, diagnosis)).isEmpty();
@@ -46,7 +46,7 @@ record IncidentTracker(
             recorder.add(incident.id(), diagnosis);
         }
         if (isCall) {
-            var urgency = found.marks().stream().anyMatch(Marks::isGrave) ? Urgency.OUTAGE : trouble.urgency();
+            var urgency = found.marks().stream().anyMatch(Marks::isGrave) ? Urgency.OUTAGE : fault.urgency();
             recorder.add(incident.id(), new IncidentEvent.Called(message.id(), urgency, people));
         }
         return open(message.topic());

@@ -33,14 +33,14 @@ final class Incidents {
 
     /// - `news`: the marks for which people are about to be called; none for an edit
     /// - `due`: since when, by the monotonic clock
-    record Question(Topic topic, Trouble trouble, List<String> news, Duration due) {}
+    record Question(Topic topic, Trouble fault, List<String> news, Duration due) {}
 
     /// One look. `elapsed` and `at` are its beginning.
     ///
     /// - `judged`: the topics of which it can tell
     /// - `muted`: the topics that may not begin a message
     record Look(
-            Map<Topic, Trouble> troubles,
+            Map<Topic, Trouble> faults,
             Predicate<Topic> judged,
             Predicate<Topic> muted,
             Duration elapsed,
@@ -72,7 +72,7 @@ final class Incidents {
     /// Returns how soon after this look's beginning a mark will have lasted, if that is by the next regular look.
     Optional<Duration> see(Look look) throws InterruptedException {
         messages.storeAgain();
-        var topics = new HashSet<>(look.troubles().keySet());
+        var topics = new HashSet<>(look.faults().keySet());
         topics.addAll(courses.keySet());
         topics.addAll(messages.topics());
         var ripe = new ArrayList<Duration>();
@@ -81,14 +81,14 @@ final class Incidents {
                 continue;
             }
             var course = courses.computeIfAbsent(topic, _ -> new Course(look.elapsed()));
-            var trouble = look.troubles().get(topic);
-            course.suspicion.see(trouble == null ? Set.of() : trouble.marks().keySet(), look.elapsed(), look.at());
-            if (trouble == null) {
+            var fault = look.faults().get(topic);
+            course.suspicion.see(fault == null ? Set.of() : fault.marks().keySet(), look.elapsed(), look.at());
+            if (fault == null) {
                 well(topic, course, look);
             } else {
-                unwell(topic, trouble, course, look);
-                remind(topic, trouble, course, look);
-                course.suspicion.ripeIn(trouble).ifPresent(ripe::add);
+                unwell(topic, fault, course, look);
+                remind(topic, fault, course, look);
+                course.suspicion.ripeIn(fault).ifPresent(ripe::add);
             }
         }
         return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(every) <= 0);
@@ -106,30 +106,29 @@ final class Incidents {
                 || suspicion.age(mark).compareTo(BACK_FOR_GOOD) >= 0;
     }
 
-    private void unwell(Topic topic, Trouble trouble, Course course, Look look) throws InterruptedException {
+    private void unwell(Topic topic, Trouble fault, Course course, Look look) throws InterruptedException {
         course.firstWell = Optional.empty();
         var suspicion = course.suspicion;
-        messages.of(topic).ifPresent(old -> messages.keep(old.ending(trouble::isOver, suspicion::isLongGone)));
+        messages.of(topic).ifPresent(old -> messages.keep(old.ending(fault::isOver, suspicion::isLongGone)));
         var told = messages.of(topic);
-        var lasting = suspicion.lasting(trouble);
+        var lasting = suspicion.lasting(fault);
         var news =
                 lasting.stream().filter(mark -> isNews(mark, told, suspicion)).toList();
         var isMuted = look.muted().test(topic);
-        var question = new Question(topic, trouble, isMuted ? List.of() : news, suspicion.ripeSince(trouble, news));
+        var question = new Question(topic, fault, isMuted ? List.of() : news, suspicion.ripeSince(fault, news));
         if (!question.news().isEmpty()) {
             explain(
                     question,
                     course,
                     look,
-                    found ->
-                            messages.begin(topic, trouble, suspicion.since(news).orElse(look.at()), found));
+                    found -> messages.begin(topic, fault, suspicion.since(news).orElse(look.at()), found));
         } else if (told.filter(old -> !old.isOpen()).isPresent() && !news.containsAll(lasting)) {
             var back = told.orElseThrow().back(suspicion.since(lasting).orElse(look.at()));
             explain(question, course, look, found -> update(Optional.of(back), question, found, look));
         } else if ((!news.isEmpty()
-                        || trouble.needsHosts()
+                        || fault.needsHosts()
                         || told.filter(IncidentMessage::isOpen).isPresent())
-                && hasChanged(trouble, course, look)) {
+                && hasChanged(fault, course, look)) {
             // Muted trouble is explained too, for the page.
             explain(
                     question,
@@ -140,11 +139,11 @@ final class Incidents {
     }
 
     /// Only a fault that has lasted counts: neither what a plan excuses, nor a moment without a leader.
-    private void remind(Topic topic, Trouble trouble, Course course, Look look) {
-        var lasting = course.suspicion.lasting(trouble);
-        var grave = trouble.marks().keySet().stream().filter(Marks::isGrave).toList();
+    private void remind(Topic topic, Trouble fault, Course course, Look look) {
+        var lasting = course.suspicion.lasting(fault);
+        var grave = fault.marks().keySet().stream().filter(Marks::isGrave).toList();
         if (!look.muted().test(topic) && !lasting.isEmpty() && lasting.containsAll(grave)) {
-            messages.remindIfDue(topic, trouble.urgency());
+            messages.remindIfDue(topic, fault.urgency());
         }
         messages.showOwner(topic);
     }
@@ -154,29 +153,29 @@ final class Incidents {
         var showsLoss =
                 found.marks().contains(Marks.DATA_AHEAD) && !look.muted().test(question.topic());
         if (showsLoss && open.stream().flatMap(told -> told.marks().stream()).noneMatch(Marks::isLostData)) {
-            messages.begin(question.topic(), question.trouble(), look.at(), found);
+            messages.begin(question.topic(), question.fault(), look.at(), found);
             return;
         }
         open.map(told -> showsLoss ? told.withMark(Marks.DATA_AHEAD) : told).ifPresent(told -> {
             messages.keep(told);
-            messages.change(told, question.trouble(), found);
+            messages.change(told, question.fault(), found);
         });
     }
 
     /// Explaining logs in on hosts, so a cluster that flickers is not explained at every look.
-    private boolean hasChanged(Trouble trouble, Course course, Look look) {
+    private boolean hasChanged(Trouble fault, Course course, Look look) {
         return course.explained.isEmpty()
-                || (!course.explained.get().equals(signs(trouble, look))
+                || (!course.explained.get().equals(signs(fault, look))
                         && look.elapsed().minus(course.explainedAt).compareTo(every) >= 0
                         && course.suspicion
-                                .ripeIn(trouble)
+                                .ripeIn(fault)
                                 .filter(left -> left.compareTo(every) <= 0)
                                 .isEmpty());
     }
 
     /// What the hosts showed during a quiet is looked at again when that ends.
-    private static String signs(Trouble trouble, Look look) {
-        return trouble.signs() + look.muted().test(Topic.MEMBERS);
+    private static String signs(Trouble fault, Look look) {
+        return fault.signs() + look.muted().test(Topic.MEMBERS);
     }
 
     private void explain(Question question, Course course, Look look, Consumer<Explanation> tell)
@@ -184,7 +183,7 @@ final class Incidents {
         explainer.explain(question).ifPresent(found -> {
             course.explained = Optional.empty();
             tell.accept(found);
-            course.explained = Optional.of(signs(question.trouble(), look)).filter(_ -> found.isComplete());
+            course.explained = Optional.of(signs(question.fault(), look)).filter(_ -> found.isComplete());
             course.explainedAt = look.elapsed();
         });
     }

@@ -27,8 +27,8 @@ final class Lookout implements Incidents.Explainer {
     private final Watch.Common common;
     private final OwnNetwork network;
     private final History history;
-    private final Glances glances;
-    private final CloserLooks closerLooks;
+    private final Glances poller;
+    private final CloserLooks background;
     private final Explanations explanations;
     private final FiringAlerts alerts;
     private final Messages messages;
@@ -36,7 +36,7 @@ final class Lookout implements Incidents.Explainer {
     private final AtomicBoolean hasNewAlert = new AtomicBoolean();
     private final AtomicBoolean isSuspect = new AtomicBoolean();
 
-    private volatile Optional<Sight> sight = Optional.empty();
+    private volatile Optional<Sight> poll = Optional.empty();
     private volatile Optional<Instant> quietUntil = Optional.empty();
     /// Of the round under way: the alerts that it checks, and the topics in which it has found something.
     private List<Firing> checked = List.of();
@@ -51,9 +51,9 @@ final class Lookout implements Incidents.Explainer {
         var around = common.around();
         var inventory = cluster.inventory();
         history = new History(cluster.names()::dialed);
-        glances = new Glances(cluster, around, history, common.pacing(), firstSample);
-        closerLooks = new CloserLooks(cluster, around, history, common.pacing(), common.threads());
-        explanations = new Explanations(cluster, common, closerLooks);
+        poller = new Glances(cluster, around, history, common.pacing(), firstSample);
+        background = new CloserLooks(cluster, around, history, common.pacing(), common.threads());
+        explanations = new Explanations(cluster, common, background);
         alerts = new FiringAlerts(name(), around);
         messages = new Messages(
                 name().value(),
@@ -61,7 +61,7 @@ final class Lookout implements Incidents.Explainer {
                 inventory.rooms(),
                 common.settings().onCall().getOrDefault(name(), Set.of()),
                 common);
-        incidents = new Incidents(messages, this, common.settings().every());
+        incidents = new Incidents(messages, this, common.every());
     }
 
     ClusterName name() {
@@ -81,23 +81,23 @@ final class Lookout implements Incidents.Explainer {
     void onDisconnect(Runnable wake) {
         cluster.etcd().onDisconnect(() -> {
             isSuspect.set(true);
-            glances.hurry();
+            poller.hurry();
             wake.run();
         });
     }
 
     /// Whether the bot was too slow for a member at the last look.
     boolean hasMissedMember() {
-        return sight.filter(now -> !now.silent(EndpointView.Silence.BOT_LATE).isEmpty())
+        return poll.filter(now -> !now.silent(EndpointView.Silence.BOT_LATE).isEmpty())
                 .isPresent();
     }
 
     boolean hasLooked() {
-        return sight.isPresent();
+        return poll.isPresent();
     }
 
     boolean seesCluster() {
-        return sight.filter(Sight::showsCluster).isPresent();
+        return poll.filter(Sight::showsCluster).isPresent();
     }
 
     boolean isQuiet() {
@@ -107,45 +107,45 @@ final class Lookout implements Incidents.Explainer {
     /// Returns how soon after the beginning of this round the next one is due.
     Duration round() throws InterruptedException {
         common.histories().restoreOnce(name(), history);
-        var clock = common.around().clock();
+        var clock = common.clock();
         var elapsed = clock.elapsed();
         var fresh = hasNewAlert.getAndSet(false);
         // Read before the look, so that no alert is judged by a look that is older than it.
         var firing = alerts.now();
-        var now = glances.next(fresh, isSuspect.getAndSet(false));
+        var now = poller.next(fresh, isSuspect.getAndSet(false));
         var took = clock.elapsed().minus(elapsed);
-        closerLooks.beginRound();
-        sight = Optional.of(now);
+        background.beginRound();
+        poll = Optional.of(now);
         quietUntil = common.quiets().until(name());
 
-        var judge = new Troubles(now, common.settings().every(), common.isCrowded());
-        var troubles = judge.all();
-        found = Set.copyOf(troubles.keySet());
-        if (isCutOffWithOthers(troubles)) {
-            troubles.replaceAll((_, trouble) -> trouble.excused());
+        var judge = new Troubles(now, common.every(), common.isCrowded());
+        var faults = judge.all();
+        found = Set.copyOf(faults.keySet());
+        if (isCutOffWithOthers(faults)) {
+            faults.replaceAll((_, fault) -> fault.excused());
         }
-        excuseSnapshotAfterOutage(troubles, elapsed);
-        addAlerts(troubles, firing, judge);
+        excuseSnapshotAfterOutage(faults, elapsed);
+        addAlerts(faults, firing, judge);
         if (!common.settings().speaksOf(name())) {
-            troubles.replaceAll((_, trouble) -> trouble.withoutCall());
+            faults.replaceAll((_, fault) -> fault.withoutCall());
         }
         Predicate<Topic> muted = topic ->
                 quietUntil.isPresent() || !(common.settings().speaksOf(name()) || isAlerted(topic, firing, judge));
-        Predicate<Topic> judged = topic -> judge.judges(topic)
-                && !(topic.equals(Topic.LOAD) && found.contains(topic) && glances.isSampleOverdue());
+        Predicate<Topic> judged = topic ->
+                judge.judges(topic) && !(topic.equals(Topic.LOAD) && found.contains(topic) && poller.isSampleOverdue());
         var due = incidents.see(
-                new Incidents.Look(troubles, judged, muted, elapsed, now.seen().at()));
+                new Incidents.Look(faults, judged, muted, elapsed, now.seen().at()));
         common.recorder().addOpenPlans(name());
         common.recorder().store();
-        var isUnwell = Optional.ofNullable(troubles.get(Topic.MEMBERS))
-                .filter(trouble -> !trouble.marks().isEmpty())
+        var isUnwell = Optional.ofNullable(faults.get(Topic.MEMBERS))
+                .filter(fault -> !fault.marks().isEmpty())
                 .isPresent();
         return nextRound(due, took, isUnwell);
     }
 
     /// Who was told of an outage needs no second message on the snapshots that it has cost.
-    private void excuseSnapshotAfterOutage(Map<Topic, Trouble> troubles, Duration elapsed) {
-        var members = troubles.get(Topic.MEMBERS);
+    private void excuseSnapshotAfterOutage(Map<Topic, Trouble> faults, Duration elapsed) {
+        var members = faults.get(Topic.MEMBERS);
         if (members != null
                 && members.marks().keySet().stream().anyMatch(Marks::isOutage)
                 && messages.of(Topic.MEMBERS).filter(IncidentMessage::isOpen).isPresent()) {
@@ -154,16 +154,16 @@ final class Lookout implements Incidents.Explainer {
         if (lastOutage
                 .filter(then -> elapsed.minus(then).compareTo(CATCHING_UP) < 0)
                 .isPresent()) {
-            troubles.computeIfPresent(Topic.LATE_SNAPSHOT, (_, late) -> late.excused());
+            faults.computeIfPresent(Topic.LATE_SNAPSHOT, (_, late) -> late.excused());
         }
     }
 
     /// While a call is in sight, further looks tell one fault that lasts from two short ones. None may delay the one
     /// that is `due`.
     private Duration nextRound(Optional<Duration> due, Duration took, boolean isUnwell) {
-        var every = common.settings().every();
+        var every = common.every();
         var soon = every.dividedBy(5);
-        if (closerLooks.isUnderWay() || (isUnwell && due.isPresent())) {
+        if (background.isUnderWay() || (isUnwell && due.isPresent())) {
             isSuspect.set(true);
             return due.filter(time -> time.compareTo(soon.plus(took.multipliedBy(2))) < 0)
                     .orElse(soon);
@@ -178,9 +178,9 @@ final class Lookout implements Incidents.Explainer {
     }
 
     /// A cluster whose silence people know of already says nothing about the bot's network.
-    private boolean isCutOffWithOthers(Map<Topic, Trouble> troubles) {
-        var isSilent = Optional.ofNullable(troubles.get(Topic.MEMBERS))
-                .filter(trouble -> trouble.marks().containsKey(Marks.SILENCE))
+    private boolean isCutOffWithOthers(Map<Topic, Trouble> faults) {
+        var isSilent = Optional.ofNullable(faults.get(Topic.MEMBERS))
+                .filter(fault -> fault.marks().containsKey(Marks.SILENCE))
                 .isPresent();
         var isKnown = messages.of(Topic.MEMBERS)
                 .filter(told -> told.isOpen() && told.knows(Marks.SILENCE))
@@ -192,11 +192,11 @@ final class Lookout implements Incidents.Explainer {
         return network.note(name(), counts);
     }
 
-    private void addAlerts(Map<Topic, Trouble> troubles, List<Firing> firing, Troubles judge) {
+    private void addAlerts(Map<Topic, Trouble> faults, List<Firing> firing, Troubles judge) {
         Predicate<Firing> borneOut = alert -> isAboutTheLastIncident(alert, alert.topic())
                 // A member that is down sets off the alerts on failed requests and leader changes too.
                 || (alert.topic().equals(Topic.LOAD) && isAboutTheLastIncident(alert, Topic.MEMBERS))
-                || (sight.orElseThrow().planned().isExecuting() && alert.topic().equals(Topic.MEMBERS));
+                || (poll.orElseThrow().planned().isExecuting() && alert.topic().equals(Topic.MEMBERS));
         alerts.confirm(borneOut);
         checked = firing.stream()
                 .filter(alert -> judge.judges(alert.topic()))
@@ -205,7 +205,7 @@ final class Lookout implements Incidents.Explainer {
         checked.stream().collect(Collectors.groupingBy(Firing::topic)).forEach((topic, same) -> {
             var names = AlertText.names(same) + same.size();
             var isNew = messages.of(topic).filter(IncidentMessage::isOpen).isEmpty();
-            troubles.merge(
+            faults.merge(
                     topic,
                     new Trouble(Map.of(Marks.ONLY_ALERTS, Duration.ZERO), names, Urgency.NONE),
                     (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
@@ -217,8 +217,7 @@ final class Lookout implements Incidents.Explainer {
         return messages.of(topic)
                 .filter(told -> !told.isOnlyAlerts())
                 .filter(told -> told.ended()
-                        .map(ended -> alert.startsAt()
-                                .isBefore(ended.plus(common.settings().every())))
+                        .map(ended -> alert.startsAt().isBefore(ended.plus(common.every())))
                         .orElse(true))
                 .isPresent();
     }
@@ -229,13 +228,13 @@ final class Lookout implements Incidents.Explainer {
 
     @Override
     public Optional<Explanation> explain(Incidents.Question question) throws InterruptedException {
-        var now = sight.orElseThrow();
+        var now = poll.orElseThrow();
         var topic = question.topic();
         var explanation = found.contains(topic)
                 ? explanations
                         .of(question, now)
                         .map(causes -> causes.reworded(report -> AlertText.beside(report, alertsOn(topic))))
-                : Optional.of(Explanation.of(question.trouble(), AlertText.alone(topic, alertsOn(topic), now)));
+                : Optional.of(Explanation.of(question.fault(), AlertText.alone(topic, alertsOn(topic), now)));
         // In a room with several clusters, a command must say which one it means.
         return explanation.map(
                 words -> common.sharesRoom(name()) ? words.withCommands(command -> command + " on " + name()) : words);
@@ -247,8 +246,7 @@ final class Lookout implements Incidents.Explainer {
     }
 
     private String state() {
-        return sight.map(
-                        now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
+        return poll.map(now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
                 .orElse("I have not looked at " + name() + " yet.");
     }
 
@@ -261,7 +259,7 @@ final class Lookout implements Incidents.Explainer {
     }
 
     ClusterView view() {
-        var now = sight;
+        var now = poll;
         return new ClusterView(
                 cluster.inventory(),
                 common.settings().speaksOf(name()),

@@ -41,7 +41,7 @@ final class Loop implements Runnable {
         this.name = name;
         this.round = round;
         this.common = common;
-        clock = common.around().clock();
+        clock = common.clock();
         due = clock.elapsed().plus(first);
         unseenSince = due;
     }
@@ -67,8 +67,7 @@ final class Loop implements Runnable {
                     woken.drainPermits();
                 }
                 play(clock.elapsed());
-                clock.pause(Collections.min(
-                        List.of(LEAST_PAUSE, common.settings().every().dividedBy(10))));
+                clock.pause(Collections.min(List.of(LEAST_PAUSE, common.every().dividedBy(10))));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -82,7 +81,7 @@ final class Loop implements Runnable {
             unseenSince = due;
             allowance = LATE;
         } catch (RuntimeException e) {
-            due = began.plus(common.settings().every());
+            due = began.plus(common.every());
             if (!failedBefore && !common.threads().isShutdown()) {
                 LOG.error("the watch of {} fails, and tries again", name, e);
             }

@@ -37,7 +37,7 @@ final class Messages {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private record Shown(Trouble trouble, Explanation found) {}
+    private record Shown(Trouble fault, Explanation found) {}
 
     private final String page;
     private final String cluster;
@@ -92,7 +92,7 @@ final class Messages {
     }
 
     /// An older message on this topic then points to the new one.
-    void begin(Topic topic, Trouble trouble, Instant since, Explanation explanation) {
+    void begin(Topic topic, Trouble fault, Instant since, Explanation explanation) {
         var report = explanation.report();
         var older = of(topic).filter(IncidentMessage::isOpen);
         var marks = new HashSet<>(explanation.marks());
@@ -103,16 +103,16 @@ final class Messages {
         });
         var message = IncidentMessage.of(topic, newId(topic), since, marks, IncidentText.what(report));
         keep(message);
-        change(message, trouble, explanation);
+        change(message, fault, explanation);
     }
 
     private String newId(Topic topic) {
         return page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
     }
 
-    void change(IncidentMessage message, Trouble trouble, Explanation found) {
-        shown.put(message.topic(), new Shown(trouble, found));
-        show(message, trouble.calls(), found.report(), incidents.note(message, trouble, found));
+    void change(IncidentMessage message, Trouble fault, Explanation found) {
+        shown.put(message.topic(), new Shown(fault, found));
+        show(message, fault.calls(), found.report(), incidents.note(message, fault, found));
     }
 
     /// Calls again with a new message, if nobody has said `ack` in time for a fault that is now this urgent.
@@ -141,7 +141,7 @@ final class Messages {
             of(topic)
                     .filter(IncidentMessage::isOpen)
                     .ifPresent(message ->
-                            show(message, last.trouble().calls(), last.found().report(), incidents.open(topic)));
+                            show(message, last.fault().calls(), last.found().report(), incidents.open(topic)));
         }
     }
 
@@ -187,11 +187,8 @@ final class Messages {
         LOG.info("told: {}", report.rows().getFirst().text());
         for (var room : rooms) {
             var place = new Place(room, "");
-            around.rooms()
-                    .accept(
-                            place,
-                            new Notice.Incident(
-                                    message.id(), cluster, stage, report, calls ? onCall(place) : List.of()));
+            var mentions = calls ? onCall(place) : List.<String>of();
+            around.rooms().accept(place, new Notice.Incident(message.id(), cluster, stage, report, mentions));
         }
     }
 

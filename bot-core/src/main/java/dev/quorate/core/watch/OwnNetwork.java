@@ -31,7 +31,7 @@ final class OwnNetwork {
 
     OwnNetwork(List<WatchedRoom> watched, Watch.Common common) {
         settings = common.settings();
-        clock = common.around().clock();
+        clock = common.clock();
         watched.forEach(room -> rooms.add(new Room(room, common)));
     }
 
@@ -76,12 +76,12 @@ final class OwnNetwork {
             cutOff = clusters.stream().filter(silent::containsKey).toList();
             var marks = new HashMap<>(Map.of(Marks.SILENCE, settings.every()));
             cutOff.forEach(name -> marks.put(silent.getOrDefault(name, Marks.SILENCE), settings.every()));
-            var trouble = new Trouble(marks, cutOff.toString(), Urgency.OUTAGE);
+            var fault = new Trouble(marks, cutOff.toString(), Urgency.OUTAGE);
             // While one cluster is left, it is not over, and that one gets a message of its own.
-            var troubles = cutOff.isEmpty()
+            var faults = cutOff.isEmpty()
                     ? Map.<Topic, Trouble>of()
-                    : Map.of(Topic.NETWORK, silent.size() < SEVERAL ? trouble.excused() : trouble);
-            var _ = incidents.see(new Incidents.Look(troubles, _ -> true, _ -> false, clock.elapsed(), clock.now()));
+                    : Map.of(Topic.NETWORK, silent.size() < SEVERAL ? fault.excused() : fault);
+            var _ = incidents.see(new Incidents.Look(faults, _ -> true, _ -> false, clock.elapsed(), clock.now()));
         }
 
         @Override
@@ -97,9 +97,8 @@ final class OwnNetwork {
                             + " nothing. Check the network of my machine, then ask me:"),
                     Report.Row.command(next));
             rows.addAll(nextStep);
-            return Optional.of(
-                    Explanation.of(question.trouble(), Report.of(rows).offering(List.of(next)))
-                            .advising(nextStep));
+            return Optional.of(Explanation.of(question.fault(), Report.of(rows).offering(List.of(next)))
+                    .advising(nextStep));
         }
 
         @Override

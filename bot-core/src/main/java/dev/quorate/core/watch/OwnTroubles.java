@@ -28,9 +28,7 @@ final class OwnTroubles implements Incidents.Explainer {
         this.room = room;
         this.common = common;
         incidents = new Incidents(
-                new Messages("bot/" + room.name(), "", List.of(room.name()), Set.of(), common),
-                this,
-                common.settings().every());
+                new Messages("bot/" + room.name(), "", List.of(room.name()), Set.of(), common), this, common.every());
     }
 
     String room() {
@@ -39,22 +37,22 @@ final class OwnTroubles implements Incidents.Explainer {
 
     /// One pager that works is enough, since each gets every alert.
     void round(Predicate<ClusterName> isLateFor, List<PagerFeed> pagers) throws InterruptedException {
-        var every = common.settings().every();
-        var troubles = new HashMap<Topic, Trouble>();
+        var every = common.every();
+        var faults = new HashMap<Topic, Trouble>();
         var late = room.clusters().stream().filter(isLateFor).toList();
         if (!late.isEmpty()) {
-            troubles.put(Topic.LATE, new Trouble(Map.of(Topic.LATE.name(), every), "", Urgency.NONE));
+            faults.put(Topic.LATE, new Trouble(Map.of(Topic.LATE.name(), every), "", Urgency.NONE));
         }
         hasPagers = !pagers.isEmpty();
         var known = pagers.stream().flatMap(pager -> pager.status().stream()).toList();
         if (hasPagers && known.stream().filter(one -> one.failure().isPresent()).count() == pagers.size()) {
             pagerFailure = known.getFirst().failure().orElseThrow();
             var wait = known.getFirst().hasAlerts() ? every : PAGER_AWAY;
-            troubles.put(Topic.PAGING, new Trouble(Map.of(Topic.PAGING.name(), wait), "", Urgency.NONE));
+            faults.put(Topic.PAGING, new Trouble(Map.of(Topic.PAGING.name(), wait), "", Urgency.NONE));
         }
-        var clock = common.around().clock();
+        var clock = common.clock();
         var _ = incidents.see(new Incidents.Look(
-                troubles,
+                faults,
                 topic -> !topic.equals(Topic.PAGING) || known.size() == pagers.size(),
                 topic -> !topic.equals(Topic.PAGING)
                         && late.stream()
@@ -77,7 +75,7 @@ final class OwnTroubles implements Incidents.Explainer {
                         Report.Row.text("I may tell of an outage later than usual."),
                         Report.Row.text(
                                 "Unless my log shows an error, my own machine is short of CPU. " + SlowBot.CURE));
-        return Optional.of(Explanation.of(question.trouble(), Report.of(rows)));
+        return Optional.of(Explanation.of(question.fault(), Report.of(rows)));
     }
 
     @Override

@@ -49,12 +49,12 @@ final class PagerFeed {
 
     /// Returns how soon the next round is due.
     Duration round() throws InterruptedException {
-        var retry = common.settings().every();
+        var retry = common.every();
         // A bot that has lost the lead could raise an alert that the next one has resolved.
-        if (!common.around().notebook().outbox().isOurs()) {
+        if (!common.isLeader()) {
             return retry;
         }
-        var validUntil = common.around().clock().now().plus(common.settings().hasStore() ? VALID : VALID_WITHOUT_STORE);
+        var validUntil = common.clock().now().plus(common.settings().hasStore() ? VALID : VALID_WITHOUT_STORE);
         var all = IncidentAlerts.of(common.recorder().recent(), webPage, validUntil);
         var failure =
                 send(all.stream().filter(alert -> !resolved.contains(alert)).toList());

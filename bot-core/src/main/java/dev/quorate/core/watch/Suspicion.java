@@ -52,8 +52,8 @@ final class Suspicion {
     }
 
     /// Returns the marks that have lasted, or keep returning.
-    List<String> lasting(Trouble trouble) {
-        return trouble.marks().entrySet().stream()
+    List<String> lasting(Trouble fault) {
+        return fault.marks().entrySet().stream()
                 .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
                         || (onsets.getOrDefault(mark.getKey(), List.of()).size() >= TOO_OFTEN
                                 && mark.getValue().compareTo(Troubles.LASTING) < 0))
@@ -62,17 +62,17 @@ final class Suspicion {
     }
 
     /// Returns how long until the next mark has lasted; empty if all have.
-    Optional<Duration> ripeIn(Trouble trouble) {
-        return trouble.marks().entrySet().stream()
+    Optional<Duration> ripeIn(Trouble fault) {
+        return fault.marks().entrySet().stream()
                 .map(mark -> mark.getValue().minus(age(mark.getKey())))
                 .filter(Duration::isPositive)
                 .min(Duration::compareTo);
     }
 
     /// Returns when the first of these marks had lasted, by the monotonic clock.
-    Duration ripeSince(Trouble trouble, List<String> marks) {
+    Duration ripeSince(Trouble fault, List<String> marks) {
         return marks.stream()
-                .map(mark -> now.minus(age(mark)).plus(trouble.marks().getOrDefault(mark, Duration.ZERO)))
+                .map(mark -> now.minus(age(mark)).plus(fault.marks().getOrDefault(mark, Duration.ZERO)))
                 .min(Duration::compareTo)
                 .orElse(now);
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 ///
 /// - `brief`: how long a member may be away, as for a restart
 /// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
-record Troubles(Sight sight, Duration brief, boolean crowded) {
+record Troubles(Sight poll, Duration brief, boolean crowded) {
 
     /// For what does not hurt clients yet, and for load, which comes and goes.
     static final Duration LASTING = Duration.ofMinutes(2);
@@ -40,14 +40,14 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     boolean judges(Topic topic) {
         return showsAllOf(topic)
                 || (isClear()
-                        && sight.findings().stream()
+                        && poll.findings().stream()
                                 .anyMatch(finding -> Topic.of(finding).equals(topic) && isCriticalElsewhere(finding)));
     }
 
     private boolean showsAllOf(Topic topic) {
         return topic.equals(Topic.MEMBERS)
                 || topic.equals(AlertText.OTHER)
-                || Sight.isWhole(sight.seen())
+                || Sight.isWhole(poll.seen())
                 || ((topic.isAboutData() || topic.isAboutSnapshots()) && isClear());
     }
 
@@ -56,16 +56,16 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         return finding.severity() == Severity.CRITICAL
                 && finding.layer() != Layer.BOT
                 && !(finding.subject() instanceof Subject.Host(var host)
-                        && Sight.down(sight.seen()).contains(host.value()));
+                        && Sight.down(poll.seen()).contains(host.value()));
     }
 
     private boolean isClear() {
-        return sight.seen().health() instanceof ClusterHealth.Clear;
+        return poll.seen().health() instanceof ClusterHealth.Clear;
     }
 
     Map<Topic, Trouble> all() {
         var all = new HashMap<Topic, Trouble>();
-        sight.findings().stream()
+        poll.findings().stream()
                 .filter(Troubles::counts)
                 .collect(Collectors.groupingBy(Topic::of))
                 .forEach((topic, findings) -> {
@@ -73,9 +73,9 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                         all.put(topic, of(topic, findings));
                     }
                 });
-        members().ifPresent(trouble -> all.put(Topic.MEMBERS, trouble));
+        members().ifPresent(fault -> all.put(Topic.MEMBERS, fault));
         // Steps copy databases and change the leader.
-        if (sight.planned().isExecuting()) {
+        if (poll.planned().isExecuting()) {
             all.computeIfPresent(Topic.LOAD, (_, load) -> load.excused());
         }
         return all;
@@ -97,15 +97,13 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                 marks.put(topic.name(), LASTING);
             } else if (topic.equals(Topic.DELETED_KEYS)) {
                 marks.put(Marks.LOST_DATA + topic.name(), Duration.ZERO);
-                sight.deletion()
+                poll.deletion()
                         .ifPresent(
                                 fall -> marks.put(Marks.LOST_DATA + fall.after().revision(), Duration.ZERO));
             } else if (!finding.matters()) {
-                var days = CertificateEnd.daysLeft(finding.subject(), sight.seen());
-                REMINDERS.stream()
-                        .filter(left -> days < left)
-                        .forEach(left -> marks.put(
-                                finding.code().id() + "/" + finding.subject().word() + "/" + left, LASTING));
+                var days = CertificateEnd.daysLeft(finding.subject(), poll.seen());
+                var prefix = finding.code().id() + "/" + finding.subject().word() + "/";
+                REMINDERS.stream().filter(left -> days < left).forEach(left -> marks.put(prefix + left, LASTING));
             } else {
                 var kind = topic.equals(Topic.DIFFERENT_DATA)
                         ? topic.name()
@@ -130,26 +128,26 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         }
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
-                        || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
+                        || CertificateEnd.daysLeft(finding.subject(), poll.seen()) < REMINDERS.getLast());
         return isUrgent ? Urgency.WARNING : Urgency.NONE;
     }
 
     /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
     Optional<Trouble> members() {
-        if (Sight.isWhole(sight.seen())
-                && sight.seen().exam().underWay().isEmpty()
-                && sight.losses().isEmpty()) {
+        if (Sight.isWhole(poll.seen())
+                && poll.seen().exam().underWay().isEmpty()
+                && poll.losses().isEmpty()) {
             return Optional.empty();
         }
         var marks = new TreeMap<String, Duration>();
-        sight.losses().forEach(loss -> marks.put(loss, Duration.ZERO));
-        if (isClear() || !sight.planned().outage()) {
+        poll.losses().forEach(loss -> marks.put(loss, Duration.ZERO));
+        if (isClear() || !poll.planned().outage()) {
             findOutage().ifPresent(outage -> marks.put(outage, outagePatience(outage)));
             findFailed().forEach(host -> marks.put(host, patience(host)));
         }
         var isLeftDown = isClear()
-                && !sight.planned().isExecuting()
-                && !sight.planned().down().isEmpty();
+                && !poll.planned().isExecuting()
+                && !poll.planned().down().isEmpty();
         return Optional.of(new Trouble(marks, this::mayLast, signs(), urgency(marks.keySet()), isLeftDown));
     }
 
@@ -161,43 +159,42 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     }
 
     private Optional<String> findOutage() {
-        if (isClear() || sight.isHiddenByLateness()) {
+        if (isClear() || poll.isHiddenByLateness()) {
             return Optional.empty();
         }
-        if (sight.isSilent() && !isPaused()) {
+        if (poll.isSilent() && !isPaused()) {
             return Optional.of(Marks.SILENCE);
         }
-        var refusing = sight.silent(EndpointView.Silence.REFUSED).size();
-        if (!sight.shutOut().isEmpty()
-                && 2 * refusing < sight.seen().endpoints().size()) {
+        var refusing = poll.silent(EndpointView.Silence.REFUSED).size();
+        if (!poll.shutOut().isEmpty() && 2 * refusing < poll.seen().endpoints().size()) {
             return Optional.of(Marks.SHUT_OUT);
         }
-        return Optional.of(sight.serves() ? Marks.SPLIT : Marks.QUORUM);
+        return Optional.of(poll.serves() ? Marks.SPLIT : Marks.QUORUM);
     }
 
     /// A member that the bot merely cannot see has no mark, so that its death is still news.
     private Set<String> findFailed() {
-        var failed = Sight.down(sight.seen());
-        failed.removeAll(sight.planned().down());
-        sight.silent(EndpointView.Silence.BOT_LATE).forEach(failed::remove);
-        sight.shutOut().forEach(failed::remove);
-        return sight.isSilent() ? Set.of() : failed;
+        var failed = Sight.down(poll.seen());
+        failed.removeAll(poll.planned().down());
+        poll.silent(EndpointView.Silence.BOT_LATE).forEach(failed::remove);
+        poll.shutOut().forEach(failed::remove);
+        return poll.isSilent() ? Set.of() : failed;
     }
 
     private boolean mayLast(String mark) {
         if (!isClear()) {
-            return !(sight.serves() && Marks.isOutage(mark));
+            return !(poll.serves() && Marks.isOutage(mark));
         }
-        var down = Sight.down(sight.seen());
+        var down = Sight.down(poll.seen());
         return down.contains(mark)
                 || (mark.equals(Marks.DATA_AHEAD)
                         && !down.isEmpty()
-                        && !sight.planned().lostWrites());
+                        && !poll.planned().lostWrites());
     }
 
     /// A new term or process may mean other data, which is then compared with that of the members that are down.
     private String signs() {
-        var seen = sight.seen();
+        var seen = poll.seen();
         var plan = seen.exam()
                 .underWay()
                 .map(open -> open.plan() + "/" + open.state())
@@ -211,7 +208,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                 .map(view ->
                         seen.exam().of(view.endpoint()).flatMap(Vitals::latest).flatMap(Metrics::started))
                 .toList();
-        return plan + Sight.down(seen) + silences + started + sight.losses().size() + "/"
+        return plan + Sight.down(seen) + silences + started + poll.losses().size() + "/"
                 + (seen.health() instanceof ClusterHealth.Clear clear ? clear.term() : 0);
     }
 
@@ -225,19 +222,19 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     }
 
     private boolean isPaused() {
-        return 2 * sight.defragmenting().size() > sight.seen().endpoints().size();
+        return 2 * poll.defragmenting().size() > poll.seen().endpoints().size();
     }
 
     /// A learner has no vote, and whoever adds a member by hand needs a moment to start it.
     private Duration patience(String host) {
-        if (sight.defragmenting().contains(host)) {
+        if (poll.defragmenting().contains(host)) {
             return LONG_DEFRAGMENTATION;
         }
         return isJoining(host) ? LASTING : brief;
     }
 
     private boolean isJoining(String host) {
-        return sight.seen().health() instanceof ClusterHealth.Clear clear
+        return poll.seen().health() instanceof ClusterHealth.Clear clear
                 && clear.members().stream()
                         .filter(member -> member.where().equals(host))
                         .allMatch(member -> member.learner() || !member.started());

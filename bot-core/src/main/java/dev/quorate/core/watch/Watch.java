@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import java.time.Duration;
@@ -45,6 +46,18 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             ExecutorService threads,
             Set<ClusterName> withRoommates) {
 
+        Duration every() {
+            return settings.every();
+        }
+
+        Clock clock() {
+            return around.clock();
+        }
+
+        boolean isLeader() {
+            return around.notebook().outbox().isOurs();
+        }
+
         boolean isCrowded() {
             return settings.onCall().size() > 1;
         }
@@ -57,10 +70,10 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     private final Common common;
     private final AlertOwners owners;
     private final OwnNetwork network;
-    private final List<OwnTroubles> ownTroubles;
+    private final List<OwnTroubles> botHealth;
     private final List<PagerFeed> pagers;
     private final Optional<HeartbeatFeed> heartbeat;
-    private final Map<ClusterName, Lookout> lookouts = new LinkedHashMap<>();
+    private final Map<ClusterName, Lookout> watches = new LinkedHashMap<>();
     private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -87,16 +100,16 @@ public final class Watch implements Board, Alerts, AutoCloseable {
                 Collections.max(List.of(BETWEEN_SAVED_HISTORIES, pacing.betweenSamples())));
         common = new Common(settings, around, quiets, recorder, histories, pacing, threads, withRoommates(inventories));
         network = new OwnNetwork(rooms, common);
-        ownTroubles = rooms.stream().map(room -> new OwnTroubles(room, common)).toList();
+        botHealth = rooms.stream().map(room -> new OwnTroubles(room, common)).toList();
         pagers = paging.pagers().stream()
                 .map(pager -> new PagerFeed(pager, paging.webPage(), common))
                 .toList();
         heartbeat = paging.heartbeat()
-                .map(receiver -> new HeartbeatFeed(receiver, lookouts.values(), this::isLateFor, common));
+                .map(receiver -> new HeartbeatFeed(receiver, watches.values(), this::isLateFor, common));
         owners = new AlertOwners(watched);
         for (var cluster : watched) {
-            var firstSample = common.pacing().firstSample(lookouts.size(), watched.size());
-            lookouts.put(cluster.inventory().name(), new Lookout(cluster, common, network, firstSample));
+            var firstSample = common.pacing().firstSample(watches.size(), watched.size());
+            watches.put(cluster.inventory().name(), new Lookout(cluster, common, network, firstSample));
         }
     }
 
@@ -116,11 +129,11 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         var recorder = common.recorder();
         recorder.load();
         var sources = Stream.concat(
-                        lookouts.keySet().stream().map(ClusterName::value),
-                        ownTroubles.stream().map(OwnTroubles::room))
+                        watches.keySet().stream().map(ClusterName::value),
+                        botHealth.stream().map(OwnTroubles::room))
                 .collect(Collectors.toSet());
         var ended = new IncidentEvent.Closed(
-                common.around().clock().now(), "It is no longer watched, because my configuration has changed.");
+                common.clock().now(), "It is no longer watched, because my configuration has changed.");
         for (var incident : recorder.recent()) {
             var isWatched = sources.contains(IncidentRecorder.source(incident.opened()));
             recorder.add(incident.id(), isWatched ? new IncidentEvent.Continued() : ended);
@@ -139,25 +152,25 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     /// The clusters' looks are spread evenly over the time between two of them.
     public void start() {
-        var every = common.settings().every();
-        for (var lookout : lookouts.values()) {
+        var every = common.every();
+        for (var watch : watches.values()) {
             var loop = new Loop(
-                    lookout.name().value(),
-                    lookout::round,
-                    every.multipliedBy(loops.size()).dividedBy(lookouts.size()),
+                    watch.name().value(),
+                    watch::round,
+                    every.multipliedBy(loops.size()).dividedBy(watches.size()),
                     common);
-            loops.put(lookout.name(), loop);
-            lookout.onDisconnect(loop::wake);
+            loops.put(watch.name(), loop);
+            watch.onDisconnect(loop::wake);
             threads.execute(loop);
         }
-        if (!ownTroubles.isEmpty()) {
+        if (!botHealth.isEmpty()) {
             Loop.Round own = () -> {
                 lookAtBot();
                 return every.dividedBy(5);
             };
             threads.execute(new Loop("myself", own, Duration.ZERO, common));
         }
-        if (!lookouts.isEmpty()) {
+        if (!watches.isEmpty()) {
             Loop.Round saving = () -> {
                 common.histories().saveDue();
                 return every;
@@ -175,9 +188,9 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     /// Looks at every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the next
     /// look is due.
     public Duration lookOnce() throws InterruptedException {
-        var due = new ArrayList<>(List.of(common.settings().every()));
-        for (var lookout : lookouts.values()) {
-            due.add(lookout.round());
+        var due = new ArrayList<>(List.of(common.every()));
+        for (var watch : watches.values()) {
+            due.add(watch.round());
         }
         lookAtBot();
         common.histories().saveDue();
@@ -192,7 +205,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private void lookAtBot() throws InterruptedException {
         network.round();
-        for (var room : ownTroubles) {
+        for (var room : botHealth) {
             room.round(this::isLateFor, pagers);
         }
     }
@@ -215,15 +228,15 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     }
 
     private boolean isLateFor(ClusterName cluster) {
-        return Objects.requireNonNull(lookouts.get(cluster)).hasMissedMember()
+        return Objects.requireNonNull(watches.get(cluster)).hasMissedMember()
                 || Optional.ofNullable(loops.get(cluster)).filter(Loop::isLate).isPresent();
     }
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
     public List<String> remarks(ClusterName cluster) {
-        return Optional.ofNullable(lookouts.get(cluster)).stream()
-                .flatMap(lookout -> Stream.concat(
-                        lookout.openMessages().stream(),
+        return Optional.ofNullable(watches.get(cluster)).stream()
+                .flatMap(watch -> Stream.concat(
+                        watch.openMessages().stream(),
                         common
                                 .quiets()
                                 .until(cluster)
@@ -238,17 +251,17 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     }
 
     public Past past(ClusterName cluster) {
-        return Optional.ofNullable(lookouts.get(cluster)).map(Lookout::past).orElse(Past.NONE);
+        return Optional.ofNullable(watches.get(cluster)).map(Lookout::past).orElse(Past.NONE);
     }
 
     @Override
     public List<ClusterView> clusters() {
-        return lookouts.values().stream().map(Lookout::view).toList();
+        return watches.values().stream().map(Lookout::view).toList();
     }
 
     @Override
     public Optional<ClusterView> cluster(ClusterName name) {
-        return Optional.ofNullable(lookouts.get(name)).map(Lookout::view);
+        return Optional.ofNullable(watches.get(name)).map(Lookout::view);
     }
 
     @Override
@@ -270,7 +283,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         var failures = new ArrayList<Journal.JournalException>();
         byCluster.forEach((name, own) -> {
             try {
-                if (Objects.requireNonNull(lookouts.get(name)).take(own)) {
+                if (Objects.requireNonNull(watches.get(name)).take(own)) {
                     lookSoon(name);
                 }
             } catch (Journal.JournalException e) {
@@ -296,7 +309,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        if (common.around().notebook().outbox().isOurs()) {
+        if (common.isLeader()) {
             common.recorder().store();
             common.histories().saveAll();
         }
