@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /// What signs a request to S3. `token` is the session token of a temporary key, or empty.
 public record AccessKey(String id, String secret, String token, Optional<Instant> expires) {
-
     public AccessKey(String id, String secret, String token) {
         this(id, secret, token, Optional.empty());
     }

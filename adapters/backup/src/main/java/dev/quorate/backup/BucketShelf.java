@@ -220,7 +220,7 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
             upload = Optional.empty();
         }
 
-        /// After giving way this fails too, and the next upload does it.
+        /// After a cancellation this request fails too, and the next upload removes the parts.
         @Override
         public void close() {
 

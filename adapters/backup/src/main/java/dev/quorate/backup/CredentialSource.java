@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /// Where the key to a bucket comes from. Making one contacts nobody.
 public sealed interface CredentialSource {
 
-    /// As shown to people.
+    /// Returns the name that people see.
     String name();
 
     /// Files or variables. They are read for each request, so another program may rotate them.

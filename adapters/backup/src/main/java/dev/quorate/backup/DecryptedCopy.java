@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/// The plain bytes of a copy. Tells a damaged copy from a place that fails while it is read.
+/// The plain bytes of a copy. Tells a damaged copy from storage that fails while it is read.
 final class DecryptedCopy extends InputStream {
     private final Shelf.Visit visit;
     private InputStream stored = nullInputStream();
@@ -17,7 +17,7 @@ final class DecryptedCopy extends InputStream {
         this.visit = visit;
     }
 
-    /// Closing the result, or a failure here, closes the visit.
+    /// Closing the result, or a failure here, closes the session.
     static InputStream open(Shelf.Visit visit, String name, AgeKeys keys) throws IOException {
         var copy = new DecryptedCopy(visit);
         try {

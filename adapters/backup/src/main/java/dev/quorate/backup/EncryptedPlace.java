@@ -2,6 +2,7 @@ package dev.quorate.backup;
 
 import dev.quorate.core.backup.SnapshotNote;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.SecondPlace;
@@ -40,7 +41,7 @@ public final class EncryptedPlace implements SecondPlace {
 
     private final Shelf shelf;
     private final AgeKeys keys;
-    /// A place is listed every minute, so a note is read only when it has changed.
+    /// The storage is listed every minute, so a metadata file is read only when it has changed.
     private final Map<Shelf.Entry, Optional<Snapshot>> notes = new ConcurrentHashMap<>();
 
     public EncryptedPlace(Shelf shelf, AgeKeys keys) {
@@ -73,11 +74,11 @@ public final class EncryptedPlace implements SecondPlace {
     @Override
     public boolean put(Snapshot snapshot, Brake brake) throws IOException {
         try (var visit = shelf.visit(brake)) {
-            var sum = Sha256.begin();
+            var sum = Sha256.newDigest();
             try (var upload = visit.write(snapshot.fileName() + ENDING);
                     var file = new DigestInputStream(Files.newInputStream(Path.of(snapshot.path())), sum)) {
                 encrypt(file, upload, brake);
-                if (!Sha256.hex(sum).equals(snapshot.sha256())) {
+                if (!Sha256.toHex(sum).equals(snapshot.sha256())) {
                     return false;
                 }
                 upload.commit();
@@ -172,7 +173,7 @@ public final class EncryptedPlace implements SecondPlace {
         return DecryptedCopy.open(shelf.visit(brake), fileName + ENDING, keys);
     }
 
-    /// The note goes first, so that half a deletion is never listed.
+    /// The metadata goes first, so that half a deletion is never listed.
     @Override
     public void delete(String fileName, Brake brake) throws IOException {
         try (var visit = shelf.visit(brake)) {

@@ -43,7 +43,7 @@ public record EtcdPrograms(List<Path> folders) {
                         restorer.path()));
     }
 
-    /// Says what `fitting` looks for, as a clause.
+    /// Says which programs are missing for this version, as a clause.
     public static String lacking(Version wanted) {
         return "I lack " + (wanted.isAtLeast(3, 6, 0) ? "etcd, etcdctl or etcdutl " : "etcd or etcdctl ")
                 + wanted.major() + "." + wanted.minor() + " for a drill";

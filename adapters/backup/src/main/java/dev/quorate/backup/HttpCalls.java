@@ -23,8 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Carries the requests of one visit, one at a time, and repeats them after a pause. It checks the brake several times
-/// a second, and follows no redirect.
+/// Carries the requests of one session, one at a time, and repeats them after a pause. It checks the brake several
+/// times a second, and follows no redirect.
 final class HttpCalls implements AutoCloseable {
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofSeconds(30);

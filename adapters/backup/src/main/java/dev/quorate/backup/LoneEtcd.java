@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
-final class LoneEtcd {
+record LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
     private static final String NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
@@ -25,16 +25,7 @@ final class LoneEtcd {
     private static final String PEER = "unix://peer:0";
     private static final long SPARE_QUOTA = 1L << 30;
 
-    private final Scratch scratch;
-    private final EtcdPrograms.Kit kit;
-    private final Brake brake;
-    private final ObjectMapper json = new ObjectMapper();
-
-    LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
-        this.scratch = scratch;
-        this.kit = kit;
-        this.brake = brake;
-    }
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
     Scratch.Running restore(Path snapshot) throws IOException {
@@ -43,8 +34,8 @@ final class LoneEtcd {
                 withIdentity("snapshot", "restore", snapshot.toAbsolutePath().toString()));
     }
 
-    /// Lets the drill in without a password, which the bot may not have and no program should be handed. Users and
-    /// roles stay as they are, and the hash does not cover the switch.
+    /// Lets the restore test in without a password, which the bot may not have and no program should be handed.
+    /// Users and roles stay as they are, and the hash does not cover the switch.
     void switchOffLogin() throws IOException {
         var database = scratch.folder().resolve("data/member/snap/db");
         try (var bytes = new FileBytes(database);
@@ -124,6 +115,6 @@ final class LoneEtcd {
                                 Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within),
                                 Stream.of(words))
                         .toList());
-        return call.succeeds(brake) ? Optional.of(json.readTree(call.output())) : Optional.empty();
+        return call.succeeds(brake) ? Optional.of(JSON.readTree(call.output())) : Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.backup;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.FileBytes;
@@ -20,8 +21,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Drills snapshots with the etcd programs of this machine, in folders below `home`. `systemRoot` holds `proc` and
-/// `sys`.
+/// Runs restore tests of snapshots with the etcd programs of this machine, in folders below `home`. `systemRoot`
+/// holds `proc` and `sys`.
 public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path systemRoot) implements RestoreDrill {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int PAGES_BETWEEN_LOOKS = 1024;
@@ -40,7 +41,7 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
         this(home, programs, clock, Path.of("/"));
     }
 
-    /// Removes the copies that a power loss has left. Call it before the first drill.
+    /// Removes the copies that a power loss has left. Call it before the first restore test.
     public static void sweep(Path home) throws IOException {
         Scratch.remove(home);
     }
@@ -48,12 +49,12 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
     @Override
     public Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException {
         try (var file = new FileBytes(Path.of(snapshot.path()))) {
-            var sum = Sha256.begin();
+            var sum = Sha256.newDigest();
             for (var at = 0L; at < file.size(); at += BUFFER_BYTES) {
                 brake.check();
                 sum.update(file.read(at, (int) Math.min(BUFFER_BYTES, file.size() - at)));
             }
-            return Sha256.hex(sum).equals(snapshot.sha256())
+            return Sha256.toHex(sum).equals(snapshot.sha256())
                     ? WholeDatabase.damage(new Breakable(file, brake))
                     : Optional.of("it does not match its checksum");
         }

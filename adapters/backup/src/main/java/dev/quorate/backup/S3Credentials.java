@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives each request a valid key, and keeps a temporary one between visits. It has no lock, so that no visit waits
-/// for another; at worst two of them renew at once.
+/// Gives each request a valid key, and keeps a temporary one between sessions. It has no lock, so that no session
+/// waits for another; at worst two of them renew at once.
 public final class S3Credentials {
     private static final Logger LOG = LoggerFactory.getLogger(S3Credentials.class);
 

@@ -9,10 +9,10 @@ import java.util.List;
 /// Files of one cluster, in a folder or a bucket. The message of an IOException is a clause for people.
 public interface Shelf {
 
-    /// As shown to people.
+    /// Returns the name that people see.
     String name();
 
-    /// Begins one piece of work. Secrets are read again each time.
+    /// Opens a session for one piece of work. Secrets are read again each time.
     Visit visit(Brake brake) throws IOException;
 
     /// Where `quorate check` may write without leaving anything behind.

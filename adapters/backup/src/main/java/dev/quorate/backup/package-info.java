@@ -1,5 +1,5 @@
-/// What happens to a snapshot after it is saved: the restore drill with real etcd programs, and encrypted copies in a
-/// folder or a bucket. Must never know a cluster's endpoints or credentials.
+/// What happens to a snapshot after it is saved: the restore test with real etcd programs, and encrypted off-site
+/// copies in a folder or a bucket. Must never know a cluster's endpoints or credentials.
 @NullMarked
 package dev.quorate.backup;
 

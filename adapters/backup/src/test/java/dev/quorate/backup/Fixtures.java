@@ -2,6 +2,7 @@ package dev.quorate.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +18,9 @@ final class Fixtures {
     private Fixtures() {}
 
     static Snapshot snapshot(Path file, long revision) throws IOException {
-        var sum = Sha256.begin();
+        var sum = Sha256.newDigest();
         sum.update(Files.readAllBytes(file));
-        return new Snapshot(NOON, file.toString(), Files.size(file), Sha256.hex(sum), revision);
+        return new Snapshot(NOON, file.toString(), Files.size(file), Sha256.toHex(sum), revision);
     }
 
     static Snapshot random(Path file, int bytes) throws IOException {

@@ -9,6 +9,7 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.FileBytes;
 import dev.quorate.core.database.WholeDatabase;
@@ -230,7 +231,7 @@ final class ProgramDrillTest {
         assertThat(text.contains(from)).isTrue();
         var content = text.replace(from, to).getBytes(StandardCharsets.ISO_8859_1);
         var file = Files.write(home.resolve("altered.db"), content);
-        return Fixtures.snapshot(Files.write(file, Sha256.begin().digest(content), StandardOpenOption.APPEND), 4);
+        return Fixtures.snapshot(Files.write(file, Sha256.newDigest().digest(content), StandardOpenOption.APPEND), 4);
     }
 
     @Test

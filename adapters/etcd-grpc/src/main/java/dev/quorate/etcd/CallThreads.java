@@ -4,8 +4,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,8 +14,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/// Runs each look and call in its own thread, so that no caller waits past the deadline, whatever the network does.
+/// Runs each observation and call in its own thread, so that no caller waits past the deadline, whatever the network
+/// does.
 final class CallThreads implements AutoCloseable {
     /// Extra time after the deadline, in which the work can notice the timeout itself.
     private static final Duration GRACE = Duration.ofMillis(250);
@@ -32,13 +36,29 @@ final class CallThreads implements AutoCloseable {
         return threads;
     }
 
-    interface Looking {
-        EndpointView from(Began began) throws InterruptedException;
+    interface StatusReader {
+        Look.Seen read() throws IOException, InterruptedException;
     }
 
-    EndpointView look(Url endpoint, Duration deadline, Looking looking) {
-        var began = new Began(endpoint, clock.now(), System.nanoTime());
-        return within(deadline, () -> looking.from(began)).orElseGet(() -> began.silent(unanswered(deadline)));
+    /// Observes one endpoint. `explain` gives the cause of a failed connection or call.
+    EndpointView look(Url endpoint, Duration deadline, StatusReader reader, Function<Exception, SilenceCause> explain) {
+        var at = clock.now();
+        var start = System.nanoTime();
+        Supplier<Evidence> evidence =
+                () -> new Evidence(at, endpoint.toString(), Duration.ofNanos(System.nanoTime() - start));
+        Function<SilenceCause, EndpointView> silent =
+                why -> new EndpointView.Silent(endpoint, evidence.get(), why.kind(), why.clause());
+        Callable<EndpointView> observation = () -> {
+            try {
+                var seen = reader.read();
+                return new EndpointView.Answered(endpoint, evidence.get(), seen.status(), seen.reading());
+            } catch (NoStatusException e) {
+                return silent.apply(e.why());
+            } catch (IOException | StatusRuntimeException | Trust.Unusable e) {
+                return silent.apply(explain.apply(e));
+            }
+        };
+        return within(deadline, observation).orElseGet(() -> silent.apply(unanswered(deadline)));
     }
 
     private static SilenceCause unanswered(Duration deadline) {
@@ -64,24 +84,9 @@ final class CallThreads implements AutoCloseable {
         }
     }
 
-    /// Interrupts all running looks and calls.
+    /// Interrupts all running observations and calls.
     @Override
     public void close() {
         threads.shutdownNow();
-    }
-
-    /// A look that has started. Its result records the start time and the duration.
-    record Began(Url endpoint, Instant at, long nanos) {
-        EndpointView answered(Look.Seen seen) {
-            return new EndpointView.Answered(endpoint, evidence(), seen.status(), seen.reading());
-        }
-
-        EndpointView silent(SilenceCause why) {
-            return new EndpointView.Silent(endpoint, evidence(), why.kind(), why.clause());
-        }
-
-        private Evidence evidence() {
-            return new Evidence(at, endpoint.toString(), Duration.ofNanos(System.nanoTime() - nanos));
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
@@ -8,7 +9,6 @@ import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.time.Duration;
@@ -16,28 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /// Makes a call that changes the cluster, without retries, and returns its outcome.
-final class Calls {
-    static final int WRITES_AT_ONCE = 32;
+record Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
     private static final long LEASE_SECONDS = 60;
-
-    private final Dialer dialer;
-    private final Logins logins;
-    private final SnapshotSaver saver;
-
-    Calls(Dialer dialer, Logins logins, SnapshotSaver saver) {
-        this.dialer = dialer;
-        this.logins = logins;
-        this.saver = saver;
-    }
-
-    Outcome make(EtcdCall call, Url via, Duration within) {
-        return make(call, via, within, SnapshotReader.Transfer.TO_THE_END);
-    }
 
     /// `transfer` is notified of how much of a snapshot has arrived.
     Outcome make(EtcdCall call, Url via, Duration within, SnapshotReader.Transfer transfer) {
@@ -51,11 +35,28 @@ final class Calls {
     private Outcome made(EtcdCall call, Session session, Url via, Duration within, SnapshotReader.Transfer transfer) {
         try {
             return switch (call) {
-                case EtcdCall.MoveLeader(var to) -> moveLeader(to, session);
-                case EtcdCall.Remove(var member) -> remove(member, session);
-                case EtcdCall.Add(var peerUrl, var learner) -> add(peerUrl, learner, session);
-                case EtcdCall.Update(var member, var peerUrl) -> update(member, peerUrl, session);
-                case EtcdCall.Promote(var member) -> promote(member, session);
+                case EtcdCall.MoveLeader(var to) -> {
+                    session.await(session.client().getMaintenanceClient().moveLeader(to.value()));
+                    yield done("moved leadership to " + to.hex());
+                }
+                case EtcdCall.Remove(var member) -> {
+                    var left = session.await(session.cluster().removeMember(member.value()))
+                            .getMembers();
+                    yield done("removed member " + member.hex() + ", " + left.size() + " members are left");
+                }
+                case EtcdCall.Add(var peerUrl, var learner) -> {
+                    var answer = session.await(session.cluster().addMember(toUris(peerUrl), learner));
+                    var id = new MemberId(answer.getMember().getId());
+                    yield done("added " + (learner ? "learner " : "voter ") + id.hex() + " at " + peerUrl);
+                }
+                case EtcdCall.Update(var member, var peerUrl) -> {
+                    session.await(session.cluster().updateMember(member.value(), toUris(peerUrl)));
+                    yield done("member " + member.hex() + " has the peer URL " + peerUrl + " now");
+                }
+                case EtcdCall.Promote(var member) -> {
+                    session.await(session.cluster().promoteMember(member.value()));
+                    yield done("promoted learner " + member.hex() + " to voter");
+                }
                 case EtcdCall.DisarmCorrupt _ -> disarm(Dialect::isCorrupt, " CORRUPT", via, within);
                 case EtcdCall.DisarmAlarms _ -> disarm(_ -> true, "", via, within);
                 case EtcdCall.DisarmNoSpace _ ->
@@ -76,56 +77,16 @@ final class Calls {
         }
     }
 
-    private static Outcome moveLeader(MemberId to, Session session)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        session.await(session.client().getMaintenanceClient().moveLeader(to.value()));
-        return done("moved leadership to " + to.hex());
-    }
-
-    private static Outcome remove(MemberId member, Session session)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        var answer = session.await(session.client().getClusterClient().removeMember(member.value()));
-        return done(
-                "removed member " + member.hex() + ", " + answer.getMembers().size() + " members are left");
-    }
-
-    private static Outcome add(Url peerUrl, boolean learner, Session session)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        var answer = session.await(
-                session.client().getClusterClient().addMember(List.of(URI.create(peerUrl.toString())), learner));
-        var id = new MemberId(answer.getMember().getId());
-        return done("added " + (learner ? "learner " : "voter ") + id.hex() + " at " + peerUrl);
-    }
-
-    private static Outcome update(MemberId member, Url peerUrl, Session session)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        session.await(session.client()
-                .getClusterClient()
-                .updateMember(member.value(), List.of(URI.create(peerUrl.toString()))));
-        return done("member " + member.hex() + " has the peer URL " + peerUrl + " now");
-    }
-
-    private static Outcome promote(MemberId member, Session session)
-            throws ExecutionException, TimeoutException, InterruptedException {
-        session.await(session.client().getClusterClient().promoteMember(member.value()));
-        return done("promoted learner " + member.hex() + " to voter");
-    }
-
     /// Uses a bare channel, because jetcd does not know the CORRUPT alarm.
     private Outcome disarm(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
-        var channel = dialer.channel(via, within);
-        try {
-            var line = logins.on(channel, via, deadline);
-            var etcd = MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline);
+        return logins.callMember(via, within, (channel, deadline) -> {
+            var etcd = MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline);
             var raised = etcd.alarm(Dialect.allAlarms()).getAlarmsList().stream()
                     .filter(which)
                     .toList();
             raised.forEach(alarm -> etcd.alarm(Dialect.withoutAlarm(alarm)));
-            return done("disarmed " + raised.size() + (raised.size() == 1 ? " alarm" : " alarms") + kind);
-        } finally {
-            channel.shutdownNow();
-        }
+            return done("disarmed " + Amounts.count(raised.size(), "alarm") + kind);
+        });
     }
 
     /// Sends many writes at once. After a lone start, etcd skips as many writes as its database was ahead of its log:
@@ -133,7 +94,7 @@ final class Calls {
     private static Outcome tryWrite(Session session) throws ExecutionException, TimeoutException, InterruptedException {
         var leases = session.client().getLeaseClient();
         var tried = new ArrayList<CompletableFuture<?>>();
-        for (var count = 0; count < WRITES_AT_ONCE; count++) {
+        for (var count = 0; count < Logins.WRITES_AT_ONCE; count++) {
             tried.add(leases.grant(LEASE_SECONDS));
         }
         session.await(CompletableFuture.anyOf(tried.toArray(CompletableFuture[]::new)));
@@ -142,5 +103,9 @@ final class Calls {
 
     private static Outcome done(String note) {
         return new Outcome.Done(List.of(note));
+    }
+
+    private static List<URI> toUris(Url peerUrl) {
+        return List.of(URI.create(peerUrl.toString()));
     }
 }

@@ -1,11 +1,10 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /// Computes a snapshot's checksum while it arrives. etcd ends a snapshot with the SHA-256 of its content. The content
@@ -15,7 +14,7 @@ final class Checksum {
     private static final int SUM_BYTES = 32;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final MessageDigest content = sha256();
+    private final MessageDigest content = Sha256.newDigest();
     /// The latest bytes, at most 32 of them: they may be the sum, so they are not hashed yet.
     private byte[] end = {};
 
@@ -56,18 +55,10 @@ final class Checksum {
             var all = (MessageDigest) content.clone();
             all.update(end);
             return MessageDigest.isEqual(((MessageDigest) content.clone()).digest(), end)
-                    ? Optional.of(HexFormat.of().formatHex(all.digest()))
+                    ? Optional.of(Sha256.toHex(all))
                     : Optional.empty();
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException("every Java runtime can copy a SHA-256", e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
         }
     }
 }

@@ -23,7 +23,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -130,8 +129,7 @@ final class ContentsCall {
     /// open: nobody can open it, and not even a crash leaves it behind.
     private Usage usage(Url endpoint, Deadline deadline) {
         try {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            new SnapshotDirectory(directory).create();
             var path = Files.createTempFile(directory, "space", PartialSnapshot.ENDING);
             try (var file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {

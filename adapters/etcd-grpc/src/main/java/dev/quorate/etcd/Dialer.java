@@ -19,10 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Opens a new connection to exactly one endpoint for each look or call. A reused connection could be stale after an
-/// outage, with its own back-off. A new one costs about a millisecond and is never stale.
+/// Opens a new connection to exactly one endpoint for each observation or call. A reused connection could be stale
+/// after an outage, with its own back-off. A new one costs about a millisecond and is never stale.
 final class Dialer implements AutoCloseable {
-
     private static final long QUIET_MILLIS = 250;
     private static final long LONGEST_MILLIS = 2000;
 
@@ -64,7 +63,9 @@ final class Dialer implements AutoCloseable {
                 .eventLoopGroup(loops)
                 .executor(executor)
                 .offloadExecutor(executor)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis(connectWithin))
+                .withOption(
+                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                        Math.clamp(connectWithin.toMillis(), 1, Integer.MAX_VALUE))
                 // Members are dialed directly, even if the runtime is configured with a web proxy.
                 .proxyDetector(_ -> null)
                 .disableRetry();
@@ -124,9 +125,5 @@ final class Dialer implements AutoCloseable {
 
     private static String authority(Url endpoint) {
         return endpoint.toString().substring(endpoint.scheme().length() + "://".length());
-    }
-
-    private static int millis(Duration duration) {
-        return Math.clamp(duration.toMillis(), 1, Integer.MAX_VALUE);
     }
 }

@@ -12,7 +12,6 @@ import javax.net.ssl.SSLContext;
 
 /// HTTP by the JDK's client.
 record DirectHttp(HttpClient client) implements HttpCarrier {
-
     static DirectHttp of(Optional<SSLContext> tls, ExecutorService executor, Duration within) {
         var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)

@@ -11,14 +11,9 @@ import java.util.function.Supplier;
 public record EtcdAccess(
         Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops, Optional<Tunnel> tunnel) {
 
-    /// Makes an access that connects directly.
-    public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops) {
-        this(tls, login, snapshotDirectory, loops, Optional.empty());
-    }
-
-    /// Makes an access with threads of its own.
+    /// Connects directly, with threads of its own.
     public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {
-        this(tls, login, snapshotDirectory, new EventLoops());
+        this(tls, login, snapshotDirectory, new EventLoops(), Optional.empty());
     }
 
     /// PEM files. They are read again when they change, so a renewed certificate needs no restart.

@@ -30,8 +30,8 @@ import java.util.function.Function;
 /// Members that answer gRPC are never asked for `/version`. A member's API is remembered until it changes, as it does
 /// in an upgrade.
 public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
-    /// Asking for a member's generation may take a quarter of a call's deadline. Earlier looks have nearly always
-    /// found it already.
+    /// Asking for a member's generation may take a quarter of a call's deadline. Earlier observations have nearly
+    /// always found it already.
     private static final int SHARE = 4;
 
     private final GrpcEtcd today;
@@ -55,7 +55,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         return unlessTunnelFails(endpoint, lookInItsApi(endpoint, deadline, first));
     }
 
-    /// A silence counts against the member only if the way to it is open.
+    /// A missing answer counts against the member only if the tunnel to it works.
     private EndpointView unlessTunnelFails(Url endpoint, EndpointView view) {
         return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
@@ -68,7 +68,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
     /// a silent endpoint would use up the whole deadline.
     private EndpointView lookInItsApi(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
-        var time = new Time(deadline);
+        var time = Waits.deadline(deadline);
         var before = known.getOrDefault(endpoint, Generation.V3);
         var view = first.apply(port(before));
         if (view instanceof EndpointView.Answered) {
@@ -79,9 +79,9 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         }
         // If `/version` answers, a handshake has just worked. The one before may have tried to resume a bad session.
         var handshakeFailed = view instanceof EndpointView.Silent silent && silent.kind() == Silence.TLS;
-        return detectGeneration(endpoint, time.left().dividedBy(2))
+        return detectGeneration(endpoint, Waits.left(time).dividedBy(2))
                 .filter(now -> now != before || handshakeFailed)
-                .map(now -> port(now).look(endpoint, time.left()))
+                .map(now -> port(now).look(endpoint, Waits.left(time)))
                 .orElse(view);
     }
 
@@ -90,9 +90,9 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         if (known.get(endpoint) != Generation.V3) {
             return read(endpoint, deadline, port -> port.glance(endpoint, deadline));
         }
-        var time = new Time(deadline);
+        var time = Waits.deadline(deadline);
         var view = today.glance(endpoint, deadline);
-        return isInDoubt(view, Generation.V3) ? look(endpoint, time.left()) : unlessTunnelFails(endpoint, view);
+        return isInDoubt(view, Generation.V3) ? look(endpoint, Waits.left(time)) : unlessTunnelFails(endpoint, view);
     }
 
     @Override
@@ -102,26 +102,26 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
 
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        var time = new Time(deadline);
-        return port(generation(endpoint, deadline)).hash(endpoint, revision, time.left());
+        var time = Waits.deadline(deadline);
+        return port(generation(endpoint, deadline)).hash(endpoint, revision, Waits.left(time));
     }
 
     @Override
     public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        var time = new Time(deadline);
-        return port(generation(endpoint, deadline)).has(change, endpoint, time.left());
+        var time = Waits.deadline(deadline);
+        return port(generation(endpoint, deadline)).has(change, endpoint, Waits.left(time));
     }
 
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
-        var time = new Time(deadline);
-        return port(generation(endpoint, deadline)).members(endpoint, time.left());
+        var time = Waits.deadline(deadline);
+        return port(generation(endpoint, deadline)).members(endpoint, Waits.left(time));
     }
 
     @Override
     public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
-        var time = new Time(deadline);
-        return port(generation(endpoint, deadline)).mayAdminister(endpoint, time.left());
+        var time = Waits.deadline(deadline);
+        return port(generation(endpoint, deadline)).mayAdminister(endpoint, Waits.left(time));
     }
 
     @Override
@@ -131,8 +131,8 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
 
     @Override
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
-        var time = new Time(deadline);
-        return port(generation(via, deadline)).call(call, via, time.left());
+        var time = Waits.deadline(deadline);
+        return port(generation(via, deadline)).call(call, via, Waits.left(time));
     }
 
     @Override
@@ -184,17 +184,5 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         var spoken = old.version(endpoint, within).map(said -> said.speaksV2Only() ? Generation.V2 : Generation.V3);
         spoken.ifPresent(generation -> known.put(endpoint, generation));
         return spoken;
-    }
-
-    /// A deadline that several requests share.
-    private record Time(long until) {
-        Time(Duration deadline) {
-            this(System.nanoTime() + deadline.toNanos());
-        }
-
-        Duration left() {
-            var left = Duration.ofNanos(until - System.nanoTime());
-            return left.isPositive() ? left : Duration.ofMillis(1);
-        }
     }
 }

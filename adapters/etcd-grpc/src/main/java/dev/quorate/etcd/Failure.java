@@ -8,9 +8,9 @@ import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
-import org.jspecify.annotations.Nullable;
 
 /// A failed gRPC call: its code, etcd's message (empty if none), and the chain of causes, outermost first. Decisions
 /// go by the code, and by the message only where etcd uses one code for two meanings.
@@ -23,17 +23,16 @@ record Failure(Status.Code code, String text, List<Throwable> causes) {
 
     static Failure of(Throwable thrown) {
         var causes = causes(thrown);
+        var status = Status.fromThrowable(thrown);
         return causes.stream()
                 .filter(EtcdException.class::isInstance)
                 .map(EtcdException.class::cast)
                 .findFirst()
-                .map(etcd ->
-                        new Failure(Status.Code.valueOf(etcd.getErrorCode().name()), words(etcd.getMessage()), causes))
-                .orElseGet(() -> of(Status.fromThrowable(thrown), causes));
-    }
-
-    private static Failure of(Status status, List<Throwable> causes) {
-        return new Failure(status.getCode(), words(status.getDescription()), causes);
+                .map(etcd -> new Failure(
+                        Status.Code.valueOf(etcd.getErrorCode().name()),
+                        Objects.toString(etcd.getMessage(), ""),
+                        causes))
+                .orElseGet(() -> new Failure(status.getCode(), Objects.toString(status.getDescription(), ""), causes));
     }
 
     boolean says(String words) {
@@ -123,9 +122,5 @@ record Failure(Status.Code code, String text, List<Throwable> causes) {
             causes.add(each.get());
         }
         return causes;
-    }
-
-    private static String words(@Nullable String text) {
-        return text == null ? "" : text;
     }
 }

@@ -13,22 +13,19 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
-import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// One cluster's etcd, over gRPC. Safe for many threads at once; every look and call has a connection of its
-/// own. Only glances keep theirs.
+/// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
+/// own. Only brief observations reuse theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final CallThreads calling;
     private final Dialer dialer;
     private final Look look;
     private final HashCall hashCall;
-    private final History history;
-    private final StoredList storedList;
     private final RootCheck rootCheck;
     private final VitalsCall vitalsCall;
     private final Calls calls;
@@ -44,10 +41,9 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         snapshotLogins = new SnapshotLogins(access);
         logins = new Logins(access.login(), dialer, calling.threads());
         look = new Look(dialer, logins, new PublicStatus(trust, access.tunnel(), calling.threads()));
-        hashCall = new HashCall(dialer, logins);
-        history = new History(dialer, logins);
-        storedList = new StoredList(dialer, logins);
-        rootCheck = new RootCheck(dialer, logins);
+        hashCall = new HashCall(logins);
+
+        rootCheck = new RootCheck(logins);
         vitalsCall = new VitalsCall(
                 access, trust, rootCheck, new ContentsCall(dialer, logins, access.snapshotDirectory()), calling, clock);
         calls = new Calls(dialer, logins, new SnapshotSaver(snapshotDirectory, dialer, clock));
@@ -55,28 +51,17 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return looked(endpoint, deadline, () -> look.at(endpoint, deadline));
-    }
-
-    private interface Looking {
-        Look.Seen seen() throws Look.Unseen;
-    }
-
-    private EndpointView looked(Url endpoint, Duration deadline, Looking looking) {
-        return calling.look(endpoint, deadline, began -> {
-            try {
-                return began.answered(looking.seen());
-            } catch (Look.Unseen unseen) {
-                return began.silent(unseen.why());
-            } catch (StatusRuntimeException | Trust.Unusable e) {
-                return began.silent(SilenceCause.of(e, endpoint, deadline));
-            }
-        });
+        return calling.look(
+                endpoint, deadline, () -> look.at(endpoint, deadline), e -> SilenceCause.of(e, endpoint, deadline));
     }
 
     @Override
     public EndpointView glance(Url endpoint, Duration deadline) {
-        return looked(endpoint, deadline, () -> look.briefly(endpoint, deadline));
+        return calling.look(
+                endpoint,
+                deadline,
+                () -> look.briefly(endpoint, deadline),
+                e -> SilenceCause.of(e, endpoint, deadline));
     }
 
     @Override
@@ -92,13 +77,13 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> history.has(change, endpoint, deadline))
+        return calling.within(deadline, () -> new History(logins).has(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> storedList.at(endpoint, deadline))
+        return calling.within(deadline, () -> new StoredList(logins).at(endpoint, deadline))
                 .orElseGet(() ->
                         new StoredMembers.Unread(SilenceCause.late(deadline).clause()));
     }
@@ -115,7 +100,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
-        return calls.make(call, via, deadline);
+        return calls.make(call, via, deadline, Transfer.TO_THE_END);
     }
 
     @Override

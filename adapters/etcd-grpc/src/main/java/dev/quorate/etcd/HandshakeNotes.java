@@ -17,8 +17,8 @@ import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Notes what a server shows and asks for in one handshake, on one thread. The handshake goes on only with a server
-/// that our authority has signed.
+/// Records what a server presents and asks for in one handshake, on one thread. The handshake goes on only with a
+/// server that our authority has signed.
 final class HandshakeNotes implements X509TrustManager, X509KeyManager {
     private static final String ALIAS = "bot";
     private static final int MOST_AUTHORITIES = 200;

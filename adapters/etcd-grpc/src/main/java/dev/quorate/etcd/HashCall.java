@@ -14,7 +14,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /// Asks one member for the hash of what it holds up to a revision, over a connection of its own.
 final class HashCall {
@@ -22,41 +21,36 @@ final class HashCall {
     /// A second try must begin at once, or the next compaction overtakes it too.
     private static final Duration STAYS_WARM = Duration.ofMinutes(2);
 
-    private final Dialer dialer;
     private final Logins logins;
     private final Map<Url, Deadline> warm = new ConcurrentHashMap<>();
 
-    HashCall(Dialer dialer, Logins logins) {
-        this.dialer = dialer;
+    HashCall(Logins logins) {
         this.logins = logins;
     }
 
     DataHash at(Url endpoint, long revision, Duration within) {
         try {
-            return hashed(revision, asked(endpoint, revision, within));
+            var answer = logins.callMember(
+                    endpoint,
+                    within,
+                    (channel, deadline) -> requestHash(
+                            MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline), endpoint, revision));
+            return new DataHash.Hashed(revision, answer.getCompactRevision(), answer.getHash() & UNSIGNED);
         } catch (StatusRuntimeException | Trust.Unusable e) {
             return unhashed(e, endpoint, within);
         }
     }
 
-    private HashKVResponse asked(Url endpoint, long revision, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
-        var channel = dialer.channel(endpoint, within);
-        try {
-            var etcd = MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
-                    .withDeadline(deadline);
-            var status = etcd.status(StatusRequest.getDefaultInstance());
-            var newest = status.getHeader().getRevision();
-            if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
-                // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
-                // belongs to no revision.
-                etcd.hash(HashRequest.getDefaultInstance());
-                warm.put(endpoint, Waits.deadline(STAYS_WARM));
-            }
-            return hashOf(etcd, revision, newest);
-        } finally {
-            channel.shutdownNow();
+    private HashKVResponse requestHash(MaintenanceGrpc.MaintenanceBlockingStub etcd, Url endpoint, long revision) {
+        var status = etcd.status(StatusRequest.getDefaultInstance());
+        var newest = status.getHeader().getRevision();
+        if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
+            // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
+            // belongs to no revision.
+            etcd.hash(HashRequest.getDefaultInstance());
+            warm.put(endpoint, Waits.deadline(STAYS_WARM));
         }
+        return hashOf(etcd, revision, newest);
     }
 
     private boolean isWarm(Url endpoint) {
@@ -75,10 +69,6 @@ final class HashCall {
             }
         }
         return etcd.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
-    }
-
-    private static DataHash hashed(long revision, HashKVResponse answer) {
-        return new DataHash.Hashed(revision, answer.getCompactRevision(), answer.getHash() & UNSIGNED);
     }
 
     /// Goes by the message, because etcd uses one code for both of its refusals.

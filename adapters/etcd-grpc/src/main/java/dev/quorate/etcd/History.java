@@ -16,11 +16,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /// Asks a member whether a change is a part of its history: reads the key as it was at that revision, without its
 /// value.
-final class History {
+record History(Logins logins) {
     /// A read without a revision returns the current state.
     private static final long NOW = 0;
 
@@ -30,28 +29,15 @@ final class History {
     /// To search by revision, a member loads all its values into memory.
     private static final long MOST_SEARCHED = 64L << 20;
 
-    private final Dialer dialer;
-    private final Logins logins;
-
-    History(Dialer dialer, Logins logins) {
-        this.dialer = dialer;
-        this.logins = logins;
-    }
-
     Shared has(StoredChange change, Url endpoint, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         try {
-            var channel = dialer.channel(endpoint, within);
-            try {
-                var line = logins.on(channel, endpoint, deadline);
+            return logins.callMember(endpoint, within, (line, deadline) -> {
                 var keys = KVGrpc.newBlockingStub(line).withDeadline(deadline);
                 var shared = has(change, keys);
                 return shared == Shared.UNKNOWN && !change.recent().isEmpty() && isSmall(line, deadline)
                         ? byWhatHasStayed(change, keys)
                         : shared;
-            } finally {
-                channel.shutdownNow();
-            }
+            });
         } catch (StatusRuntimeException | Trust.Unusable _) {
             return Shared.UNKNOWN;
         }

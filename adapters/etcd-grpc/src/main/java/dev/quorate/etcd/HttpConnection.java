@@ -14,8 +14,8 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
-/// HTTP to one member, for one look or one call with one deadline. It follows no redirects and never retries, so each
-/// request goes to this member, once.
+/// HTTP to one member, for one observation or call with one deadline. It follows no redirects and never retries, so
+/// each request goes to this member, once.
 final class HttpConnection implements AutoCloseable {
     private static final int LONGEST_BODY_BYTES = 1 << 20;
     /// With `--metrics=extensive` a member's metrics come near a megabyte.
@@ -56,10 +56,6 @@ final class HttpConnection implements AutoCloseable {
         return "Basic " + Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    Url endpoint() {
-        return endpoint;
-    }
-
     HttpAnswer get(String path) throws IOException, InterruptedException {
         return send("GET", path, "");
     }
@@ -71,10 +67,6 @@ final class HttpConnection implements AutoCloseable {
 
     HttpAnswer getLong(String path) throws IOException, InterruptedException {
         return carrier.send(request("GET", path, left()), "", LONGEST_METRICS_BYTES);
-    }
-
-    HttpAnswer head(String path) throws IOException, InterruptedException {
-        return send("HEAD", path, "");
     }
 
     HttpAnswer send(String method, String path, String json) throws IOException, InterruptedException {

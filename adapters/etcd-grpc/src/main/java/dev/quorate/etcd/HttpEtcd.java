@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// One cluster's etcd, over the v2 API, whatever version its members say they run. Every look and call has a
+/// One cluster's etcd, over the v2 API, whatever version its members say they run. Every observation and call has a
 /// connection of its own.
 final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
@@ -51,15 +51,12 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return calling.look(endpoint, deadline, began -> {
+        CallThreads.StatusReader reader = () -> {
             try (var line = line(endpoint, deadline)) {
-                return began.answered(new HttpLook(line, clock, deadline).seen());
-            } catch (HttpLook.Nothing nothing) {
-                return began.silent(nothing.why());
-            } catch (IOException | Trust.Unusable e) {
-                return began.silent(SilenceCause.overHttp(e, deadline));
+                return new HttpLook(line, clock, deadline).seen();
             }
-        });
+        };
+        return calling.look(endpoint, deadline, reader, e -> SilenceCause.overHttp(e, deadline));
     }
 
     /// Hashes the member's current data, because the v2 API cannot read past revisions.
@@ -128,13 +125,13 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
         return call(call, via, still);
     }
 
-    /// No snapshot is one of its own.
+    /// Always false, because the v2 API makes no snapshots.
     @Override
     public boolean isIntact(Snapshot snapshot) {
         return false;
     }
 
-    /// The v2 API makes no snapshots; the backups of etcd 2 stay on their hosts.
+    /// The v2 API makes no snapshots; the data copies of etcd 2 stay on their hosts.
     @Override
     public List<Snapshot> snapshots() {
         return List.of();

@@ -16,7 +16,7 @@ final class HttpKeys {
     private static final long MOST_BYTES = 64L << 20;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /// Fields about a key's remaining lifetime. They are not hashed, because they differ at each look.
+    /// Fields about a key's remaining lifetime. They are not hashed, because they differ at each read.
     private static final Set<String> PASSING = Set.of("ttl", "expiration");
 
     private HttpKeys() {}

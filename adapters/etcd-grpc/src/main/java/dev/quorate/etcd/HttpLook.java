@@ -11,18 +11,16 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
-import java.io.Serial;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 
-/// One look at one member over the v2 API: its identity, the leader, a quorum read, and then its member list. A quorum
-/// read goes through the member's log, so the list is at least as new. `/health` reports less and takes a quarter of a
-/// second (etcd 2, etcdserver/etcdhttp/client.go).
-final class HttpLook {
-    private static final String PROBE = "/v2/keys/" + Look.PROBE_KEY + "?quorum=true";
+/// Observes one member over the v2 API: its identity, the leader, a quorum read, and then its member list. A quorum
+/// read goes through the member's log, so the list is at least as new. `/health` reports less and takes a quarter of
+/// a second (etcd 2, etcdserver/etcdhttp/client.go).
+record HttpLook(HttpConnection line, Clock clock, Duration within) {
+    private static final String PROBE = "/v2/keys/" + Logins.PROBE_KEY + "?quorum=true";
     /// Time reserved for fetching the member's own list if the quorum read times out.
     private static final Duration FOR_ITS_OWN_LIST = Duration.ofMillis(300);
 
@@ -31,41 +29,14 @@ final class HttpLook {
     /// Enough pauses to cover the second for which etcd counts an entry as sent or received, plus one.
     private static final int BREATHS = 21;
 
-    private final HttpConnection line;
-    private final Clock clock;
-    private final Duration within;
-
-    HttpLook(HttpConnection line, Clock clock, Duration within) {
-        this.line = line;
-        this.clock = clock;
-        this.within = within;
-    }
-
-    /// There is no member to look at. The message is a clause for people.
-    static final class Nothing extends IOException {
-        @Serial
-        private static final long serialVersionUID = 1;
-
-        private final Silence kind;
-
-        Nothing(Silence kind, String clause) {
-            super(clause);
-            this.kind = kind;
-        }
-
-        SilenceCause why() {
-            return new SilenceCause(kind, String.valueOf(getMessage()));
-        }
-    }
-
     Look.Seen seen() throws IOException, InterruptedException {
         var said = ReportedVersion.of(line.get("/version")).orElseThrow(() -> strange("tells no version of etcd"));
         if (line.get("/v2/config/local/proxy").isGood()) {
-            throw new Nothing(Silence.OTHER, "a proxy answers there, not a member");
+            throw new NoStatusException(Silence.OTHER, "a proxy answers there, not a member");
         }
         var id = MemberId.parse(statistics().json().path("id").asText())
                 .orElseThrow(() -> strange("does not say which member it is"));
-        var store = admitted(line.head("/v2/keys/"));
+        var store = admitted(line.send("HEAD", "/v2/keys/", ""));
         var index = store.number("X-Raft-Index").orElseThrow(() -> strange("answers without an index"));
         var status = new Status(
                 store.clusterId(),
@@ -133,7 +104,9 @@ final class HttpLook {
     }
 
     private static List<Member> members(HttpAnswer answer) {
-        return StreamSupport.stream(answer.json().path("members").spliterator(), false)
+        return answer.json()
+                .path("members")
+                .valueStream()
                 .flatMap(node -> MemberId.parse(node.path("id").asText())
                         .map(id -> new Member(
                                 id,
@@ -146,19 +119,19 @@ final class HttpLook {
     }
 
     private static List<Url> urls(JsonNode texts) {
-        return StreamSupport.stream(texts.spliterator(), false)
+        return texts.valueStream()
                 .flatMap(text -> Url.parse(text.asText()).stream())
                 .toList();
     }
 
-    private static HttpAnswer admitted(HttpAnswer answer) throws Nothing {
+    private static HttpAnswer admitted(HttpAnswer answer) throws NoStatusException {
         if (answer.isDenial()) {
-            throw new Nothing(Silence.DENIED, HttpReplies.denial(answer));
+            throw new NoStatusException(Silence.DENIED, HttpReplies.denial(answer));
         }
         return answer;
     }
 
-    private static Nothing strange(String how) {
-        return new Nothing(Silence.OTHER, "what answers there " + how);
+    private static NoStatusException strange(String how) {
+        return new NoStatusException(Silence.OTHER, "what answers there " + how);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /// At most one idle connection for each endpoint.
 final class KeptChannels {
-
     private final Map<Url, KeptChannel> idle = new HashMap<>();
     private boolean closed;
 

@@ -23,10 +23,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /// Gets and keeps the tokens of our login, one per endpoint. A login needs a quorum, writes to the Raft log and costs
 /// etcd a tenth of a second, so a token is used for as long as its member takes it.
 final class Logins {
+    /// The key is arbitrary and never written. It only matters that a read of it returns.
+    static final String PROBE_KEY = "quorate/probe";
+
+    static final int WRITES_AT_ONCE = 32;
+
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     /// With this header a member without a leader says so at once.
     private static final Metadata.Key<String> HAS_LEADER =
@@ -35,7 +41,7 @@ final class Logins {
     /// How long a member may take to check a token. A simple token names an index of the log, and a member that has not
     /// reached it waits for it. After a restore the log begins anew, and that wait has no end.
     private static final Duration CHECK = Duration.ofMillis(500);
-    /// A login may outlast the look that began it. Then the next look has its token.
+    /// A login may outlast the observation that began it. Then the next one has its token.
     private static final Duration LOGIN = Duration.ofSeconds(5);
 
     private final Optional<EtcdAccess.Login> login;
@@ -88,6 +94,17 @@ final class Logins {
         return ClientInterceptors.intercept(channel, token.onEachCall());
     }
 
+    /// Makes calls over a new, authenticated channel, and closes it. Login and calls share one deadline.
+    <T> T callMember(Url endpoint, Duration within, BiFunction<Channel, Deadline, T> calls) {
+        var deadline = Waits.deadline(within);
+        var channel = dialer.channel(endpoint, within);
+        try {
+            return calls.apply(on(channel, endpoint, deadline), deadline);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
     private Token token(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
         if (login.isEmpty()) {
             return Token.NONE;
@@ -122,7 +139,7 @@ final class Logins {
                     .withInterceptors(token.onEachCall())
                     .withDeadline(deadline.minimum(Waits.deadline(CHECK)))
                     .range(RangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(Look.PROBE_KEY))
+                            .setKey(ByteString.copyFromUtf8(PROBE_KEY))
                             .setSerializable(true)
                             .setKeysOnly(true)
                             .build());
@@ -157,7 +174,7 @@ final class Logins {
             tokens.put(learner, token);
             return token;
         } catch (StatusRuntimeException _) {
-            // The looks at the voters say what is wrong there.
+            // The observations of the voters say what is wrong there.
             throw new NotNow(refused.getStatus());
         }
     }
@@ -197,7 +214,7 @@ final class Logins {
     private static void makeWay(Channel channel, Deadline deadline) {
         var auth = AuthGrpc.newFutureStub(channel).withDeadline(deadline);
         var ended = new CompletableFuture<Boolean>();
-        for (var count = 0; count < Calls.WRITES_AT_ONCE; count++) {
+        for (var count = 0; count < WRITES_AT_ONCE; count++) {
             auth.roleList(AuthRoleListRequest.getDefaultInstance())
                     .addListener(() -> ended.complete(true), Runnable::run);
         }

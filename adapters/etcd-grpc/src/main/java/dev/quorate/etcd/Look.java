@@ -25,13 +25,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/// One look at one member, over a connection of its own: Status, a linearizable read, then the list and the
-/// alarms. Raw stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list
-/// and knows no CORRUPT.
+/// Observes one member, over a connection of its own: Status, a linearizable read, then the list and the alarms. Raw
+/// stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list and knows no CORRUPT.
 final class Look {
-    /// The key is arbitrary and never written. It only matters that the read returns.
-    static final String PROBE_KEY = "quorate/probe";
-
     private static final String NO_LEADER = "it has no leader";
 
     /// Time reserved for fetching the member's own list if the linearizable read times out.
@@ -42,7 +38,7 @@ final class Look {
     /// A member that has a quorum reads from it in less.
     private static final Duration QUORUM_READ = Duration.ofMillis(200);
 
-    /// A connection that has timed out gets a third of the next glance to show that it lives.
+    /// A connection that has timed out gets a third of the next brief observation to show that it lives.
     private static final int SHARE_AFTER_TIMEOUT = 3;
 
     private final Dialer dialer;
@@ -57,28 +53,10 @@ final class Look {
         this.publicStatus = publicStatus;
     }
 
-    /// The result of a look. If Status fails, the look throws instead.
+    /// What a member has answered. If Status fails, the observer throws instead.
     record Seen(Status status, Reading reading) {}
 
-    /// The member runs, and does not show its status.
-    static final class Unseen extends Exception {
-        private static final long serialVersionUID = 1;
-
-        private final Silence kind;
-        private final String clause;
-
-        Unseen(Silence kind, String clause) {
-            super(clause);
-            this.kind = kind;
-            this.clause = clause;
-        }
-
-        SilenceCause why() {
-            return new SilenceCause(kind, clause);
-        }
-    }
-
-    Seen at(Url endpoint, Duration within) throws Unseen {
+    Seen at(Url endpoint, Duration within) throws NoStatusException {
         var deadline = Waits.deadline(within);
         try {
             return once(endpoint, deadline, within);
@@ -91,8 +69,8 @@ final class Look {
         }
     }
 
-    /// Looks over the connection of the last time. If that turns out to be broken, a new one gets the rest of the time.
-    Seen briefly(Url endpoint, Duration within) throws Unseen {
+    /// Reuses the pooled connection. If that turns out to be broken, a new one gets the rest of the time.
+    Seen briefly(Url endpoint, Duration within) throws NoStatusException {
         var deadline = Waits.deadline(within);
         var old = kept.take(endpoint);
         var usable = old.filter(connection -> connection.isUsable(within.dividedBy(SHARE_AFTER_TIMEOUT)));
@@ -122,7 +100,8 @@ final class Look {
 
     /// Keeps the connection after a timeout, even amid its handshake: a new one would add to the load that may have
     /// caused the timeout.
-    private Seen over(KeptChannel connection, Url endpoint, Deadline deadline, Duration within) throws Unseen {
+    private Seen over(KeptChannel connection, Url endpoint, Deadline deadline, Duration within)
+            throws NoStatusException {
         try {
             return glance(connection, endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
@@ -137,14 +116,15 @@ final class Look {
         }
     }
 
-    /// [CallThreads] interrupts a glance that is too late to notice its own deadline.
+    /// [CallThreads] interrupts an observation that is too late to notice its own deadline.
     private static boolean isTimeout(StatusRuntimeException thrown) {
         return Failure.of(thrown).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED
                 || Thread.currentThread().isInterrupted();
     }
 
-    /// Unlike a look, it does not wait for an election to end.
-    private Seen glance(KeptChannel connection, Url endpoint, Deadline deadline, Duration within) throws Unseen {
+    /// Unlike a full observation, it does not wait for an election to end.
+    private Seen glance(KeptChannel connection, Url endpoint, Deadline deadline, Duration within)
+            throws NoStatusException {
         try {
             var line = connection.loggedIn(() -> logins.on(connection.channel(), endpoint, deadline, WITHOUT_LOGIN));
             var answer = statusAnswer(line, deadline);
@@ -165,7 +145,7 @@ final class Look {
         kept.close();
     }
 
-    private Seen once(Url endpoint, Deadline deadline, Duration within) throws Unseen {
+    private Seen once(Url endpoint, Deadline deadline, Duration within) throws NoStatusException {
         var channel = dialer.channel(endpoint, within);
         try {
             var line = logins.on(channel, endpoint, deadline, WITHOUT_LOGIN);
@@ -181,9 +161,9 @@ final class Look {
     /// A member that cannot log us in is not down. Older releases tell their status to anybody, and so does every
     /// release if authentication is off or our certificate names a user.
     private Seen withoutLogin(Channel channel, Url endpoint, Deadline deadline, Duration within, Logins.NotNow noToken)
-            throws Unseen {
+            throws NoStatusException {
         if (Failure.of(noToken).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED && hasQuorum(channel, deadline)) {
-            throw new Unseen(Silence.DENIED, "it has a quorum, but has not answered my login yet");
+            throw new NoStatusException(Silence.DENIED, "it has a quorum, but has not answered my login yet");
         }
         var why = whyNotCurrent(noToken, within);
         try {
@@ -195,7 +175,7 @@ final class Look {
         }
         var status = publicStatus
                 .of(channel, endpoint, deadline)
-                .orElseThrow(() -> new Unseen(Silence.OTHER, "etcd runs, but cannot log me in: " + why));
+                .orElseThrow(() -> new NoStatusException(Silence.OTHER, "etcd runs, but cannot log me in: " + why));
         return new Seen(status, new NotCurrent(why));
     }
 
@@ -268,7 +248,7 @@ final class Look {
         return KVGrpc.newBlockingStub(line)
                 .withDeadline(deadline)
                 .range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(PROBE_KEY))
+                        .setKey(ByteString.copyFromUtf8(Logins.PROBE_KEY))
                         .setKeysOnly(true)
                         .build())
                 .getHeader()

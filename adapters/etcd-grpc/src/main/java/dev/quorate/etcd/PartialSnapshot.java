@@ -124,7 +124,8 @@ final class PartialSnapshot extends OutputStream {
         }
     }
 
-    /// Makes the file a snapshot if its checksum matches. Writes the note to disk first and renames the file last.
+    /// Makes the file a snapshot if its checksum matches. Writes the metadata to disk first and renames the file
+    /// last.
     Optional<Snapshot> keep(SnapshotDirectory.Origin origin) throws IOException, InterruptedException {
         var sum = sum();
         if (sum.isEmpty()) {

@@ -25,19 +25,9 @@ import java.util.regex.Pattern;
 /// The status of a member, from what it tells without a login. Since 3.4.42, 3.5.28 and 3.6 Status needs a token, and
 /// without a quorum nobody gets one. The ids, the term and the revision are in the header with which etcd refuses a
 /// watch; the rest is in `/metrics`. Neither names the leader.
-final class PublicStatus {
+record PublicStatus(Trust trust, Optional<Tunnel> tunnel, ExecutorService threads) {
     private static final Pattern VERSION =
             Pattern.compile("^etcd_server_version\\{server_version=\"([^\"]+)\"", Pattern.MULTILINE);
-
-    private final Trust trust;
-    private final Optional<Tunnel> tunnel;
-    private final ExecutorService threads;
-
-    PublicStatus(Trust trust, Optional<Tunnel> tunnel, ExecutorService threads) {
-        this.trust = trust;
-        this.tunnel = tunnel;
-        this.threads = threads;
-    }
 
     /// Empty if a part is missing, as on a port that serves only gRPC.
     Optional<Status> of(Channel channel, Url endpoint, Deadline deadline) {
@@ -107,7 +97,7 @@ final class PublicStatus {
                 })
                 .onNext(WatchRequest.newBuilder()
                         .setCreateRequest(
-                                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(Look.PROBE_KEY)))
+                                WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(Logins.PROBE_KEY)))
                         .build());
         return Waits.answer(header, deadline);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// Finds out whether etcd takes us for root, by login or by certificate. It asks for the hash of a revision that never
 /// comes: etcd checks the role as for a change of members, then refuses without reading or writing anything.
-record RootCheck(Dialer dialer, Logins logins) {
+record RootCheck(Logins logins) {
     static final Probe.Result UNANSWERED = new Probe.Result.Untried("it did not answer");
 
     /// Empty if we are root, or if the member does not say.
@@ -30,24 +30,16 @@ record RootCheck(Dialer dialer, Logins logins) {
 
     private Optional<Failure> failure(Url endpoint, Duration within) {
         try {
-            ask(endpoint, within);
+            var request = HashKVRequest.newBuilder().setRevision(Long.MAX_VALUE).build();
+            logins.callMember(
+                    endpoint,
+                    within,
+                    (channel, deadline) -> MaintenanceGrpc.newBlockingStub(channel)
+                            .withDeadline(deadline)
+                            .hashKV(request));
             return Optional.empty();
         } catch (StatusRuntimeException | Trust.Unusable e) {
             return Optional.of(Failure.of(e));
-        }
-    }
-
-    private void ask(Url endpoint, Duration within) {
-        var deadline = Waits.deadline(within);
-        var channel = dialer.channel(endpoint, within);
-        try {
-            MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
-                    .withDeadline(deadline)
-                    .hashKV(HashKVRequest.newBuilder()
-                            .setRevision(Long.MAX_VALUE)
-                            .build());
-        } finally {
-            channel.shutdownNow();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Cluster;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -18,41 +19,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A jetcd client on one endpoint, logged in, for one piece of work with one deadline.
-final class Session implements AutoCloseable {
+record Session(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> detour)
+        implements AutoCloseable {
     private static final Duration GRACE = Duration.ofMillis(250);
 
     /// A call that may take an hour must not wait as long for its login, and then be sent to a changed cluster.
     private static final Duration LONGEST_LOGIN = Duration.ofSeconds(30);
 
-    private final Client client;
-    private final Deadline deadline;
-    private final ClientInterceptor login;
-    private final Optional<ManagedChannel> detour;
-
-    private Session(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> detour) {
-        this.detour = detour;
-        this.login = login;
-        this.client = client;
-        this.deadline = deadline;
-    }
-
     /// Opens a session and logs in if needed. If this throws, nothing but the login was sent.
     static Session open(Dialer dialer, Logins logins, Url endpoint, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
+        var deadline = Waits.deadline(within);
         var login = logins.fresh(endpoint, within.compareTo(LONGEST_LOGIN) < 0 ? within : LONGEST_LOGIN)
                 .onEachCall();
         var detour = dialer.detour(endpoint, within);
         // The first interceptor is the last to see a call.
-        var interceptors = List.of(into(detour), login, until(deadline));
+        var interceptors = List.of(into(detour, deadline), login);
         return new Session(dialer.client(endpoint, within, interceptors), deadline, login, detour);
     }
 
-    ClientInterceptor login() {
-        return login;
-    }
-
-    Client client() {
-        return client;
+    Cluster cluster() {
+        return client.getClusterClient();
     }
 
     /// Waits for the answer. gRPC enforces the deadline; a slightly later timeout covers what gRPC may miss.
@@ -66,23 +52,13 @@ final class Session implements AutoCloseable {
         detour.ifPresent(ManagedChannel::shutdownNow);
     }
 
-    /// With a detour, jetcd's own channel gets no call, and so never connects.
-    private static ClientInterceptor into(Optional<ManagedChannel> detour) {
+    /// Sets the deadline on each call. Behind a tunnel, jetcd's own channel gets no call, and so never connects.
+    private static ClientInterceptor into(Optional<ManagedChannel> detour, Deadline deadline) {
         return new ClientInterceptor() {
             @Override
             public <Q, A> ClientCall<Q, A> interceptCall(
                     MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return (detour.isPresent() ? detour.get() : next).newCall(method, options);
-            }
-        };
-    }
-
-    private static ClientInterceptor until(Deadline deadline) {
-        return new ClientInterceptor() {
-            @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(
-                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return next.newCall(method, options.withDeadline(deadline));
+                return (detour.isPresent() ? detour.get() : next).newCall(method, options.withDeadline(deadline));
             }
         };
     }

@@ -25,7 +25,6 @@ import javax.net.ssl.SSLException;
 /// Why an endpoint did not answer: a kind for decisions, and one clause for people. The reason is deep in the chain of
 /// causes, because gRPC's own message is nearly always "io exception".
 record SilenceCause(Silence kind, String clause) {
-
     static SilenceCause of(Throwable thrown, Url endpoint, Duration within) {
         if (thrown instanceof Trust.Unusable unusable) {
             return new SilenceCause(Silence.TLS, unusable.clause());

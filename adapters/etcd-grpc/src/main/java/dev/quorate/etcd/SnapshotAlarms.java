@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the alarms that are stored in snapshots. Every look lists all snapshots, so each file is read once.
+/// Reads the alarms that are stored in snapshots. Every observation lists all snapshots, so each file is read once.
 final class SnapshotAlarms {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotAlarms.class);
 

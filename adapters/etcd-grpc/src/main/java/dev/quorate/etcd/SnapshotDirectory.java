@@ -60,7 +60,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
         return PartialSnapshot.open(directory.resolve(fileName), () -> isLeft(room()));
     }
 
-    private void create() throws IOException {
+    void create() throws IOException {
         Files.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
@@ -70,7 +70,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
         return directory;
     }
 
-    /// Returns the complete snapshots, newest first by the time in their notes.
+    /// Returns the complete snapshots, newest first by the time in their metadata.
     @Override
     public List<Snapshot> snapshots() {
         try {
@@ -85,7 +85,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
         }
     }
 
-    /// Also those whose size has changed.
+    /// Lists all snapshots that have metadata, also those whose size has changed.
     List<Snapshot> noted() throws IOException {
         return files(SnapshotDirectory::isName).stream()
                 .flatMap(file -> SnapshotMetadata.noted(file).stream())
@@ -107,7 +107,7 @@ public final class SnapshotDirectory implements SnapshotFolder {
         SnapshotMetadata.rewrite(snapshot);
     }
 
-    /// The large file goes first, so that a crash leaves only a note, which `sweep` finds.
+    /// The large file goes first, so that a crash leaves only metadata, which `sweep` finds.
     @Override
     public void delete(Snapshot snapshot) throws IOException {
         var file = directory.resolve(snapshot.fileName());

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/// Checks the bot's present credentials against the users in its snapshots. Every look lists all snapshots, so each
-/// file is read once, and each hash is compared once with each password.
+/// Checks the bot's present credentials against the users in its snapshots. Every observation lists all snapshots,
+/// so each file is read once, and each hash is compared once with each password.
 final class SnapshotLogins {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotLogins.class);
     private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");

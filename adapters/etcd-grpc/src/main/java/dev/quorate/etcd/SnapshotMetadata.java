@@ -26,7 +26,7 @@ final class SnapshotMetadata {
                 SnapshotNote.of(snapshot, endpoint).bytes());
     }
 
-    /// Writes the note of a snapshot that has one.
+    /// Replaces the metadata of a snapshot, and keeps its endpoint.
     static void rewrite(Snapshot snapshot) throws IOException {
         write(snapshot, load(Path.of(snapshot.path())).endpoint());
     }
@@ -48,13 +48,13 @@ final class SnapshotMetadata {
         }
     }
 
-    /// Returns the snapshot at this path. Empty if its note is missing or damaged, or if the size differs.
+    /// Returns the snapshot at this path. Empty if its metadata is missing or damaged, or if the size differs.
     static Optional<Snapshot> of(Path snapshot) {
         return noted(snapshot)
                 .filter(noted -> noted.bytes() == snapshot.toFile().length());
     }
 
-    /// Returns what the note says of the file at this path, whatever has become of the file.
+    /// Returns what the metadata says of the file at this path, whatever has become of the file.
     static Optional<Snapshot> noted(Path snapshot) {
         if (!Files.isRegularFile(beside(snapshot)) || !Files.isRegularFile(snapshot)) {
             return Optional.empty();

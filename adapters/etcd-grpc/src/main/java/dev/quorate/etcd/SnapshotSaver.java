@@ -8,7 +8,6 @@ import dev.quorate.core.port.Outcome.NotNow;
 import dev.quorate.core.port.Outcome.Refused;
 import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.ByteSequence;
-import io.etcd.jetcd.Response;
 import io.etcd.jetcd.options.GetOption;
 import io.grpc.ClientInterceptors;
 import io.grpc.Status;
@@ -23,18 +22,8 @@ import java.util.concurrent.TimeoutException;
 
 /// Streams a member's snapshot into the snapshot directory. Nothing changes in etcd and a half-written file is
 /// deleted, so a failure never has an unknown outcome.
-final class SnapshotSaver {
+record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock clock) {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
-
-    private final SnapshotDirectory snapshotDirectory;
-    private final Dialer dialer;
-    private final Clock clock;
-
-    SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock clock) {
-        this.dialer = dialer;
-        this.snapshotDirectory = snapshotDirectory;
-        this.clock = clock;
-    }
 
     /// Saves a snapshot. `still` is the longest time without new data; `transfer` is notified of the progress.
     Outcome save(String fileName, Session session, Url via, Duration still, SnapshotReader.Transfer transfer)
@@ -73,7 +62,13 @@ final class SnapshotSaver {
             throws IOException, InterruptedException {
         try (var stream = new SnapshotStream(dialer.builder(via, still))) {
             var at = clock.now();
-            var before = session.await(session.client().getKVClient().get(probe(), ownView()))
+            // Reads the member's local view, because a snapshot is needed most when the quorum is gone.
+            var local = GetOption.builder()
+                    .withSerializable(true)
+                    .withKeysOnly(true)
+                    .build();
+            var key = ByteSequence.from(Logins.PROBE_KEY, StandardCharsets.UTF_8);
+            var before = session.await(session.client().getKVClient().get(key, local))
                     .getHeader();
             var whole = stream.into(
                     piece -> piece.getBlob().writeTo(part),
@@ -86,7 +81,8 @@ final class SnapshotSaver {
                 return new Refused(via + " sent nothing for " + still.toSeconds() + " s, after "
                         + (part.written() >> 20) + " MiB of its snapshot. None was kept.");
             }
-            return part.keep(new SnapshotDirectory.Origin(at, via, before.getRevision(), cluster(before)))
+            return part.keep(new SnapshotDirectory.Origin(
+                            at, via, before.getRevision(), new ClusterId(before.getClusterId())))
                     .<Outcome>map(kept -> new Outcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
                             + " bytes, revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
                     .orElseGet(() ->
@@ -144,18 +140,5 @@ final class SnapshotSaver {
 
     private static Outcome late(Url via, Duration within) {
         return new NotNow(via + " sent no complete snapshot within " + within.toSeconds() + " s. None was kept.");
-    }
-
-    /// Reads the member's local view, without a quorum: a backup is needed most when the quorum is gone.
-    private static GetOption ownView() {
-        return GetOption.builder().withSerializable(true).withKeysOnly(true).build();
-    }
-
-    private static ByteSequence probe() {
-        return ByteSequence.from(Look.PROBE_KEY, StandardCharsets.UTF_8);
-    }
-
-    private static ClusterId cluster(Response.Header header) {
-        return new ClusterId(header.getClusterId());
     }
 }

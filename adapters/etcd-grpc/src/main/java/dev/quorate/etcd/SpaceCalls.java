@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /// Compacts or defragments at one member. Both may take minutes, so they use a bare channel that notices a dead host.
 record SpaceCalls(Dialer dialer, ClientInterceptor login, Url via, Duration within) {
-    /// The check before the call is only as good as the call is prompt.
+    /// Kept short, so that the check before the call is still valid when the call is sent.
     private static final Duration CONNECT = Duration.ofSeconds(3);
 
     /// etcd allows a ping every 5 s, and a blocked member still answers them.

@@ -5,32 +5,19 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.database.PassingDatabase;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
-import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /// Reads the member list from a member's database while its snapshot streams by, and disconnects once it has the list.
-final class StoredList {
-    private final Dialer dialer;
-    private final Logins logins;
-
-    StoredList(Dialer dialer, Logins logins) {
-        this.dialer = dialer;
-        this.logins = logins;
-    }
-
+record StoredList(Logins logins) {
     StoredMembers at(Url endpoint, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         try {
-            var channel = dialer.channel(endpoint, within);
-            try {
-                return passing(MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
-                        .withDeadline(deadline));
-            } finally {
-                channel.shutdownNow();
-            }
+            return logins.callMember(
+                    endpoint,
+                    within,
+                    (channel, deadline) ->
+                            passing(MaintenanceGrpc.newBlockingStub(channel).withDeadline(deadline)));
         } catch (StatusRuntimeException | Trust.Unusable e) {
             return new StoredMembers.Unread(SilenceCause.of(e, endpoint, within).clause());
         }

@@ -81,11 +81,8 @@ final class Trust {
             }
             return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
         } catch (IOException | CertificateException | IllegalArgumentException e) {
-            throw new Unusable("I cannot use what is in " + words(files()) + " as PEM certificates and key", e);
+            var names = String.join(", ", files().stream().map(Path::toString).toList());
+            throw new Unusable("I cannot use what is in " + names + " as PEM certificates and key", e);
         }
-    }
-
-    private static String words(List<Path> files) {
-        return String.join(", ", files.stream().map(Path::toString).toList());
     }
 }

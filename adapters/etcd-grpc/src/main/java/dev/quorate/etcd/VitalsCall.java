@@ -47,7 +47,7 @@ record VitalsCall(
                 .withGateway(result(gateway, deadline));
     }
 
-    /// Leaves half of the time to the search.
+    /// Waits at most half of the time for the metrics, and leaves the rest to the key search.
     private static Optional<Metrics> early(Future<Optional<Metrics>> metrics, Duration within) {
         try {
             return Waits.answer(metrics, Waits.deadline(within.dividedBy(2)));

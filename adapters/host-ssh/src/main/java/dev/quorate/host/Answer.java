@@ -1,12 +1,19 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 
 /// The result of one command on a host.
 sealed interface Answer {
     /// The command finished and its exit status is known. `took` excludes the time to connect.
-    record Exited(int status, String out, String err, Duration took) implements Answer {}
+    record Exited(int status, String out, String err, Duration took) implements Answer {
+        /// Quotes stderr, or gives the exit status if the command printed nothing there.
+        String describeFailure(Redaction redaction) {
+            var said = redaction.said(err);
+            return said.isEmpty() ? "exit status " + status : said;
+        }
+    }
 
     /// The command was never sent or never got our start signal, so nothing happened. `why` is one clause, `instead` a
     /// sentence.

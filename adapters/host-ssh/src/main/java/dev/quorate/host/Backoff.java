@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Pauses connections to a host that has refused us. OpenSSH 9.8 and newer penalizes failed logins by address
 /// (`PerSourcePenalties`): 5 s for each refused key, 1 s for each connection without a login. From 15 s on it blocks
-/// the address for up to 10 minutes, for the bot and everybody else there. A waiting step looks several times a
+/// the address for up to 10 minutes, for the bot and everybody else there. A waiting step observes several times a
 /// second; these pauses keep the penalties from adding up.
 final class Backoff {
     private final Clock clock;

@@ -59,7 +59,7 @@ record CertificateVisit(
         }
 
         Report in(Report report) {
-            return report.section("part", kind + " " + subject).orElseGet(() -> new Report(List.of()));
+            return report.sectionOrEmpty("part", kind + " " + subject);
         }
 
         Optional<CertificateChain> chainIn(Report report) {
@@ -127,7 +127,7 @@ record CertificateVisit(
         return paths;
     }
 
-    /// As kubeadm and openssl name it, and as cfssl does.
+    /// The paths of the authority's key, as kubeadm and openssl name it and as cfssl does.
     private Stream<String> authorityKeys() {
         return tls.authority(Use.CLIENT).stream()
                 .map(path -> path.replaceFirst("\\.\\w+$", ""))
@@ -202,7 +202,7 @@ record CertificateVisit(
                 .toList();
     }
 
-    /// The trial of a pair passes over a key that is missing.
+    /// The probe of a pair skips a missing key, so the key has a probe of its own.
     private Stream<Probe> keyProbes(Content content) {
         return Stream.of(
                 new Probe.Certificate(host, tls.unit().name(), content.keyPath(), "root"),
@@ -287,7 +287,7 @@ record CertificateVisit(
         return url.toString().substring((url.scheme() + "://").length());
     }
 
-    /// An answer that was cut short is none.
+    /// Returns empty if the output was cut short.
     private Optional<Report> ask(Stream<Query> queries) {
         var words = queries.distinct()
                 .flatMap(query -> Stream.of(query.kind(), query.subject(), query.second(), query.third()))

@@ -14,10 +14,6 @@ import java.util.stream.Stream;
 
 /// One run of a script, with its arguments and stdin. `after` runs in the same shell if the script succeeded.
 record Command(Script script, List<String> arguments, Input input, Optional<Command> after, String walDirectory) {
-    Command(Script script, List<String> arguments, Input input, Optional<Command> after) {
-        this(script, arguments, input, after, "");
-    }
-
     /// Sets the log directory of a member that keeps its log apart from its data. Scripts read it as `QUORATE_WAL`.
     Command withLogIn(String directory) {
         return new Command(script, arguments, input, after, directory);
@@ -42,6 +38,11 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
         }
     }
 
+    /// Exit statuses of `timeout`, which ends a script that takes too long.
+    static final int TIMED_OUT = 124;
+
+    static final int KILLED = 137;
+
     /// The host times out this much before we do, so that its answer still arrives.
     private static final Duration WAY_BACK = Duration.ofMillis(250);
 
@@ -52,15 +53,15 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     }
 
     static Command of(Script script, String... arguments) {
-        return new Command(script, List.of(arguments), new Text(""), Optional.empty());
+        return new Command(script, List.of(arguments), new Text(""), Optional.empty(), "");
     }
 
-    /// Creates a command that is sent further questions while it runs.
-    static Command asked(Questions questions, Script script, String... arguments) {
-        return new Command(script, List.of(arguments), questions, Optional.empty());
+    Command withInput(Input stdin) {
+        return new Command(script, arguments, stdin, after, walDirectory);
     }
 
-    /// Returns a command that reports how this one ended and then runs `look`, in one SSH command with one deadline.
+    /// Returns a command that reports how this one ended and then observes the host, in one SSH command with one
+    /// deadline.
     Command thenLook(Command look) {
         return new Command(script, arguments, input, Optional.of(look), walDirectory);
     }

@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Collects the complaints about a unit's files after a reload, from systemd's journal and from systemd-analyze.
+/// Collects systemd's warnings about a unit's files after a reload, from its journal and from systemd-analyze.
 /// `daemon-reload` itself returns 0 for every broken drop-in.
 final class Complaints {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,7 +29,7 @@ final class Complaints {
         for (var line : lines) {
             if (line.startsWith(FROM_JOURNAL)) {
                 ofJournal(unit, line.substring(FROM_JOURNAL.length())).ifPresent(complaints::add);
-            } else if (line.startsWith(FROM_ANALYZE) && mentions(unit, line)) {
+            } else if (line.startsWith(FROM_ANALYZE) && line.contains(unit)) {
                 complaints.add(line.substring(FROM_ANALYZE.length()).strip());
             }
         }
@@ -46,7 +46,9 @@ final class Complaints {
     private static Optional<String> ofJournal(String unit, String json) {
         try {
             var entry = JSON.readTree(json);
-            return isComplaint(entry) && (text(entry, "UNIT").equals(unit) || mentions(unit, text(entry, "MESSAGE")))
+            return isComplaint(entry)
+                            && (text(entry, "UNIT").equals(unit)
+                                    || text(entry, "MESSAGE").contains(unit))
                     ? Optional.of(text(entry, "MESSAGE"))
                     : Optional.empty();
         } catch (JsonProcessingException e) {
@@ -58,10 +60,6 @@ final class Complaints {
         var id = text(entry, "MESSAGE_ID");
         return entry.path("PRIORITY").asInt(WARNING + 1) <= WARNING
                 && (id.isEmpty() || id.equals(INVALID_CONFIGURATION));
-    }
-
-    private static boolean mentions(String unit, String text) {
-        return text.contains(unit);
     }
 
     private static String text(JsonNode entry, String field) {

@@ -15,8 +15,8 @@ import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthPublickey;
 
-/// What one login offers: the certificate, then the plain key, then what the agent holds. It remembers what it had to
-/// leave out, because that may be why the host refuses.
+/// The credentials that one login offers: the certificate, then the plain key, then what the agent holds. It
+/// remembers what it had to leave out, because that may be why the host refuses.
 final class Credentials {
     /// sshd hangs up at the sixth refused offer (MaxAuthTries).
     private static final int MOST_OFFERS = 5;

@@ -3,6 +3,7 @@ package dev.quorate.host;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.OptionalLong;
 
 /// A journald cursor (`s=ID;i=NUMBER;...;t=MICROS;...`, in hexadecimal). Only the fields that measure the gap between
@@ -14,7 +15,7 @@ final class Cursor {
     static String between(String lost, String found) {
         var from = number(lost, "i=");
         var to = number(found, "i=");
-        var count = from.isPresent() && to.isPresent() && journal(lost).equals(journal(found))
+        var count = from.isPresent() && to.isPresent() && field(lost, "s=").equals(field(found, "s="))
                 ? Math.max(0, to.getAsLong() - from.getAsLong() - 1) + " entries of all units"
                 : "an unknown number of entries";
         return "lines may be missing here: " + count + time(lost, "", " from ") + time(found, " up to", " ")
@@ -36,10 +37,6 @@ final class Cursor {
         }
     }
 
-    private static String journal(String cursor) {
-        return field(cursor, "s=");
-    }
-
     private static OptionalLong number(String cursor, String name) {
         try {
             return OptionalLong.of(Long.parseLong(field(cursor, name), 16));
@@ -49,11 +46,10 @@ final class Cursor {
     }
 
     private static String field(String cursor, String name) {
-        var at = cursor.startsWith(name) ? 0 : cursor.indexOf(";" + name) + 1;
-        if (at == 0 && !cursor.startsWith(name)) {
-            return "";
-        }
-        var end = cursor.indexOf(';', at);
-        return cursor.substring(at + name.length(), end < 0 ? cursor.length() : end);
+        return Arrays.stream(cursor.split(";", -1))
+                .filter(field -> field.startsWith(name))
+                .map(field -> field.substring(name.length()))
+                .findFirst()
+                .orElse("");
     }
 }

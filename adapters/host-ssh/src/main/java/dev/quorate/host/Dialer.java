@@ -46,6 +46,8 @@ final class Dialer {
     /// The shortest time for which OpenSSH turns an address away.
     private static final Duration WHILE_TURNED_AWAY = Duration.ofSeconds(15);
 
+    static final String CHECK_HOST =
+            "Check that the host is up and not frozen, and that no firewall drops our packets.";
     static final Answer.NotSent NO_ROUTE = new Answer.NotSent(
             Obstacle.UNREACHABLE,
             "there is no route to it",
@@ -120,6 +122,10 @@ final class Dialer {
             socket.close();
             throw e;
         }
+    }
+
+    static boolean isAlive(SSHClient client) {
+        return client.isConnected() && client.isAuthenticated();
     }
 
     static Closed goingDown() {
@@ -207,10 +213,7 @@ final class Dialer {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case SocketTimeoutException _, TimeoutException _ -> {
-                    return closed(
-                            Obstacle.TIMEOUT,
-                            "it does not answer on port " + port + " in time",
-                            "Check that the host is up and not frozen, and that no firewall drops our packets.");
+                    return closed(Obstacle.TIMEOUT, "it does not answer on port " + port + " in time", CHECK_HOST);
                 }
                 case NoWay noWay -> {
                     return new Closed(noWay.answer());

@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The visit that examines a host: one run of examine.sh, for the unit and the files that a look has found.
+/// Reads the costly details of a host in one run of examine.sh, for the unit and files that an observation found.
 record Exam(HostView.Reached host, Redaction redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
     private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";
     private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
 
-    /// A visit that the host cuts short still gives what was read until then.
+    /// A run that the host cuts short still gives what was read until then.
     Optional<HostExam> take(SshConnection link, Deadline deadline) {
         return link.run(command(), deadline) instanceof Answer.Exited exited ? read(exited.out()) : Optional.empty();
     }
@@ -52,6 +52,7 @@ record Exam(HostView.Reached host, Redaction redaction) {
 
     Command command() {
         var unit = host.unit();
+        var peerUrls = setting("ETCD_LISTEN_PEER_URLS").orElse(":2380");
         var arguments = new ArrayList<>(List.of(
                 unit.map(UnitFacts::name).filter(ScriptArguments::isUnit).orElse(""),
                 host.facts()
@@ -60,9 +61,13 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         .filter(ScriptArguments::isPath)
                         .orElse(""),
                 Long.toString(unit.map(UnitFacts::mainPid).orElse(0L)),
-                ports(),
+                listPorts(Stream.of(
+                        setting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379"),
+                        peerUrls,
+                        setting("ETCD_LISTEN_METRICS_URLS").orElse(""),
+                        setting("ETCD_ADVERTISE_CLIENT_URLS").orElse(""))),
                 container(),
-                peerPorts(),
+                listPorts(Stream.of(peerUrls)),
                 setup(),
                 user(),
                 needs(),
@@ -74,21 +79,8 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         .orElse(""));
     }
 
-    private String ports() {
-        return Stream.of(
-                        setting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379"),
-                        setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"),
-                        setting("ETCD_LISTEN_METRICS_URLS").orElse(""),
-                        setting("ETCD_ADVERTISE_CLIENT_URLS").orElse(""))
-                .flatMap(urls -> PORT.matcher(urls).results().map(port -> port.group(1)))
-                .distinct()
-                .collect(Collectors.joining(" "));
-    }
-
-    private String peerPorts() {
-        return PORT.matcher(setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"))
-                .results()
-                .map(port -> port.group(1))
+    private static String listPorts(Stream<String> urls) {
+        return urls.flatMap(list -> PORT.matcher(list).results().map(port -> port.group(1)))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }

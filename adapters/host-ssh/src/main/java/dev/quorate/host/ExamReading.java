@@ -91,9 +91,7 @@ record ExamReading(Report report, Redaction redaction) {
     private Map<Role, Symptoms.Certificate> certificates(Map<Role, String> files) {
         var found = new EnumMap<Role, Symptoms.Certificate>(Role.class);
         files.forEach((role, path) -> {
-            var pem = report.section("certificate-file", path)
-                    .map(file -> file.text("certificates"))
-                    .orElse("");
+            var pem = report.sectionOrEmpty("certificate-file", path).text("certificates");
             var inFile = Pattern.compile("(?=-----BEGIN )")
                     .splitAsStream(pem)
                     .flatMap(one -> SymptomsReading.certificate(path, one).stream());
@@ -119,9 +117,7 @@ record ExamReading(Report report, Redaction redaction) {
                 number(parts, 4),
                 number(parts, 5),
                 options.contains("ro") || options.contains("emergency_ro"),
-                report.section("largest-on", parts.group(6))
-                        .map(search -> files(search.text("largest")))
-                        .orElse(List.of())));
+                files(report.sectionOrEmpty("largest-on", parts.group(6)).text("largest"))));
     }
 
     private List<HostExam.SizedFile> files(String text) {

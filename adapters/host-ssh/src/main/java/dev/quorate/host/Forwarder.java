@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// One SSH connection that only forwards: to a jump host, or to a member's host for its etcd. All users share it, so
 /// sshd sees one login (MaxStartups) and no session (MaxSessions). After a break, the next user connects anew.
 final class Forwarder implements IdleConnections.Connection {
-    /// A login may outlast the look that began it. Then the next look has the connection.
+    /// A login may outlast the observation that began it. Then the next one has the connection.
     private static final Duration LOGIN = Duration.ofSeconds(6);
 
     private static final Duration ECHO = Duration.ofMillis(1500);
@@ -42,7 +42,7 @@ final class Forwarder implements IdleConnections.Connection {
     private int users;
     private boolean closed;
 
-    /// `blame` words a failure of this sshd for those who wanted to get through it.
+    /// `blame` rewords a failure of this sshd for callers that tunnel through it.
     Forwarder(
             SshSettings.Login login,
             Optional<Forwarder> jump,
@@ -56,7 +56,8 @@ final class Forwarder implements IdleConnections.Connection {
         this.idle = idle;
     }
 
-    /// Connects from there. Throws NoWay if the way is at fault, and otherwise what a direct connection would throw.
+    /// Connects from there. Throws [NoWay] if an sshd on the way is at fault, and otherwise what a direct connection
+    /// would throw.
     ForwardedSocket open(Address host, int port, Deadline deadline) throws IOException {
         enter();
         try {
@@ -160,7 +161,7 @@ final class Forwarder implements IdleConnections.Connection {
         };
     }
 
-    /// sshd refuses this request, and that is a sign of life too.
+    /// sshd refuses this request, which shows that it is alive too.
     private static boolean answers(SSHClient client) {
         var echo = new CompletableFuture<Boolean>();
         Thread.ofVirtual().name("ssh-echo").start(() -> {
@@ -170,17 +171,14 @@ final class Forwarder implements IdleConnections.Connection {
                                 .tryRetrieve(ECHO.toMillis(), TimeUnit.MILLISECONDS)
                         != null);
             } catch (ConnectionException | TransportException e) {
-                echo.complete(e.getCause() == null && isAlive(client));
+                echo.complete(e.getCause() == null && Dialer.isAlive(client));
             }
         });
         return outcome(echo, Deadline.in(ECHO)).orElse(false);
     }
 
     private static Answer.NotSent silent() {
-        return new Answer.NotSent(
-                Obstacle.TIMEOUT,
-                "it does not answer in time",
-                "Check that the host is up and not frozen, and that no firewall drops our packets.");
+        return new Answer.NotSent(Obstacle.TIMEOUT, "it does not answer in time", Dialer.CHECK_HOST);
     }
 
     private Answer.NotSent broke() {
@@ -190,7 +188,7 @@ final class Forwarder implements IdleConnections.Connection {
                 "Check that sshd runs there. I connect again by myself."));
     }
 
-    /// What a jump host before this one has caused keeps its name.
+    /// A failure of an earlier jump host stays attributed to that host.
     private Answer.NotSent blamed(Answer.NotSent failure) {
         return failure.obstacle() == Obstacle.JUMP_HOST ? failure : blame.apply(failure);
     }
@@ -200,7 +198,8 @@ final class Forwarder implements IdleConnections.Connection {
         if (closed) {
             return CompletableFuture.completedFuture(Dialer.goingDown());
         }
-        if (dial == null || (dial.isDone() && !(dial.join() instanceof Dialer.Open(var client) && isAlive(client)))) {
+        if (dial == null
+                || (dial.isDone() && !(dial.join() instanceof Dialer.Open(var client) && Dialer.isAlive(client)))) {
             drop();
             dial = CompletableFuture.supplyAsync(
                     this::logIn, task -> Thread.ofVirtual().name("ssh-dial").start(task));
@@ -217,10 +216,6 @@ final class Forwarder implements IdleConnections.Connection {
             lastFailure = dialed instanceof Dialer.Closed(var why) ? Optional.of(why) : Optional.empty();
         }
         return dialed;
-    }
-
-    private static boolean isAlive(SSHClient client) {
-        return client.isConnected() && client.isAuthenticated();
     }
 
     private static <T> Optional<T> outcome(CompletableFuture<T> future, Deadline deadline) {

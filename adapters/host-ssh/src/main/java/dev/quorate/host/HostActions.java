@@ -12,32 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /// Runs actions on a host: picks the script and its arguments, and interprets the result.
-final class HostActions {
+/// `walDirectory` is empty if the log is in the data directory.
+record HostActions(Redaction redaction, String walDirectory) {
     /// What each of our scripts prints first.
     private static final String BEGUN = "begun\n";
 
-    /// Exit statuses of our scripts; `timeout` adds 124 and, where it had to kill, 137.
+    /// Exit statuses of our scripts.
     private static final int NOTHING_CHANGED = 3;
 
     private static final int HALF_DONE = 4;
-    private static final int OUT_OF_TIME = 124;
-    private static final int KILLED = 137;
 
-    private final Redaction redaction;
-
-    private final String walDirectory;
-
-    /// `walDirectory` is empty if the log is in the data directory.
-    HostActions(Redaction redaction, String walDirectory) {
-        this.walDirectory = walDirectory;
-        this.redaction = redaction;
-    }
-
-    Outcome act(Action.OnHost action, SshConnection link, Deadline deadline) {
-        return act(action, Optional.empty(), link, deadline).outcome();
-    }
-
-    /// Runs the action, and then `look` in the same SSH command.
+    /// Runs the action, and then the observation in the same SSH command.
     Visited act(Action.OnHost action, Optional<Command> look, SshConnection link, Deadline deadline) {
         var fault =
                 fault(action).or(() -> walDirectory.isEmpty() ? Optional.empty() : notAData(walDirectory, "member"));
@@ -45,8 +30,8 @@ final class HostActions {
             return withoutLook(new Outcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
         }
         var alone = action.as(Action.CommitLog.class)
-                .map(commit -> new Logs(redaction, walDirectory)
-                        .tail(commit.host(), link, commit.dataDirectory(), deadline)
+                .map(commit -> new Logs(redaction, link, commit.dataDirectory(), walDirectory, deadline)
+                        .tail(commit.host())
                         .map(tail -> tail.commit(commit.dataDirectory())))
                 .orElseGet(() -> Optional.of(command(action)));
         if (alone.isEmpty()) {
@@ -71,10 +56,11 @@ final class HostActions {
         return new Visited(outcome, "", Duration.ZERO);
     }
 
-    /// The outcome of an action, and the output of the look after it.
+    /// The outcome of an action, and the output of the observation after it.
     record Visited(Outcome outcome, String look, Duration took) {}
 
-    /// Validates the values once more just before sending, although they are typed and come from our own looks.
+    /// Validates the values once more just before sending, although they are typed and come from our own
+    /// observations.
     private static Optional<String> fault(Action.OnHost action) {
         return switch (action) {
             case Action.Fence(_, var unit) -> notAUnit(unit);
@@ -130,11 +116,8 @@ final class HostActions {
             case Action.BackUpData(_, var directory, var suffix) ->
                 Command.of(Script.BACK_UP_DATA, directory, suffix, "etcdctl");
             case Action.WriteSettings(_, var path, var owner, var content) ->
-                new Command(
-                        Script.WRITE_SETTINGS,
-                        List.of(path, Fingerprint.sha256(content), owner),
-                        new Command.Text(content),
-                        Optional.empty());
+                Command.of(Script.WRITE_SETTINGS, path, Fingerprint.sha256(content), owner)
+                        .withInput(new Command.Text(content));
             case Action.Mount(_, var directory, var byUnit) ->
                 Command.of(Script.MOUNT, directory, byUnit ? "unit" : "fstab");
             case Action.ChangeOwner(_, var directory, var owner) ->
@@ -142,11 +125,8 @@ final class HostActions {
             case Action.RemoveSettings(_, var path) -> Command.of(Script.REMOVE_DROP_IN, path);
             case Action.MoveManifest(_, var from, var to) -> Command.of(Script.MOVE_MANIFEST, from, to);
             case Action.SendSnapshot(_, var file, var sha256, var directory, var name) ->
-                new Command(
-                        Script.RECEIVE_SNAPSHOT,
-                        List.of(directory, name, sha256),
-                        new Command.Contents(Path.of(file)),
-                        Optional.empty());
+                Command.of(Script.RECEIVE_SNAPSHOT, directory, name, sha256)
+                        .withInput(new Command.Contents(Path.of(file)));
             case Action.OnCertificates certificates -> CertificateScript.command(certificates);
             case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData made -> Command.of(Script.RESTORE_DATA, words(made));
@@ -157,11 +137,8 @@ final class HostActions {
             case Action.PutBack(_, var directory, var suffix) ->
                 Command.of(Script.RENAME_DATA, directory, suffix, "back");
             case Action.WriteDropIn(_, _, var path, var content) ->
-                new Command(
-                        Script.WRITE_DROP_IN,
-                        List.of(path, Fingerprint.sha256(content)),
-                        new Command.Text(content),
-                        Optional.empty());
+                Command.of(Script.WRITE_DROP_IN, path, Fingerprint.sha256(content))
+                        .withInput(new Command.Text(content));
             case Action.RemoveDropIn(_, _, var path) -> Command.of(Script.REMOVE_DROP_IN, path);
         };
     }
@@ -194,20 +171,15 @@ final class HostActions {
             case HALF_DONE ->
                 new Outcome.Unknown(
                         action.host() + ": the command only partly succeeded" + redaction.aside(exited.err()));
-            case OUT_OF_TIME, KILLED -> new Outcome.Unknown(action.host() + ": the command timed out");
-            case NOTHING_CHANGED -> refused(action, exited);
+            case Command.TIMED_OUT, Command.KILLED -> new Outcome.Unknown(action.host() + ": the command timed out");
+            case NOTHING_CHANGED ->
+                new Outcome.Refused(action.host() + " refused: " + exited.describeFailure(redaction) + ".");
             // A signal on the host, for example at shutdown, can end a script at any point.
             default ->
                 new Outcome.Unknown(action.host() + ": the command ended with status " + exited.status()
                         + ", so I cannot tell whether it changed anything"
                         + redaction.aside(exited.err()));
         };
-    }
-
-    private Outcome refused(Action.OnHost action, Answer.Exited exited) {
-        var said = redaction.said(exited.err());
-        return new Outcome.Refused(
-                action.host() + " refused: " + (said.isEmpty() ? "exit status " + exited.status() : said) + ".");
     }
 
     private Outcome done(Action.OnHost action, List<String> lines) {

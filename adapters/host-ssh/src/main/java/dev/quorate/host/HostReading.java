@@ -13,7 +13,6 @@ import dev.quorate.core.cluster.HostView.Nobody;
 import dev.quorate.core.cluster.HostView.Owner;
 import dev.quorate.core.cluster.HostView.Unit;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Version;
@@ -67,7 +66,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
         return report.value("dependents").map(DependentsReading::read).orElse(DependentUnits.NONE);
     }
 
-    /// Completes a brief look with the facts of the last whole look in the same boot.
+    /// Completes a brief observation with the facts of the last full observation in the same boot.
     Optional<Facts> facts(Facts whole) {
         var bootId = report.text("boot").replace("-", "");
         return report.has("end") && !report.has("unanswered") && !isGarbled(report) && bootId.equals(whole.bootId())
@@ -95,7 +94,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                 .isPresent();
     }
 
-    /// Returns the data directory without a trailing slash, if it is known and is a path that we may look at.
+    /// Returns the data directory without a trailing slash, if it is known and is a path that we may read.
     Optional<String> directory() {
         return told.or(() -> unit().flatMap(unit -> unit.onHost("ETCD_DATA_DIR")))
                 .map(path -> path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
@@ -145,7 +144,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
         return unit().flatMap(UnitFacts::container);
     }
 
-    /// Returns the versions that the programs printed during this visit, if they were asked.
+    /// Returns the versions that the programs printed during this run, if they were asked.
     Optional<Versions> printedVersions() {
         var etcd = printedVersion();
         var tools = new HashMap<String, Version>();
@@ -238,7 +237,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     }
 
     private DataDirectory data(String path) {
-        var seen = report.section("directory", path).orElse(new Report(List.of()));
+        var seen = report.sectionOrEmpty("directory", path);
         var mode = seen.text("mode").lines().findFirst().orElse("").split(" ", 3);
         return new DataDirectory(
                         path,
@@ -246,7 +245,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                         mode[0],
                         mode.length > 1 ? mode[1] : "",
                         seen.values("entry").stream().distinct().toList(),
-                        seen.value("wal").flatMap(HostReading::wal))
+                        seen.value("wal").map(Base64.getMimeDecoder()::decode).flatMap(WalHead::read))
                 .at(times(seen.text("mode")));
     }
 
@@ -270,18 +269,12 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     }
 
     private Symptoms symptoms(String path) {
-        return new SymptomsReading(report, report.section("directory", path).orElse(new Report(List.of()))).symptoms();
-    }
-
-    private static Optional<WalIdentity> wal(String head) {
-        return WalHead.read(Base64.getMimeDecoder().decode(head));
+        return new SymptomsReading(report, report.sectionOrEmpty("directory", path)).symptoms();
     }
 
     /// `stat -f`: free blocks and their size.
     private long freeBytes(String path) {
-        var free = report.section("directory", path)
-                .map(seen -> seen.text("free").split(" ", 2))
-                .orElse(new String[0]);
+        var free = report.sectionOrEmpty("directory", path).text("free").split(" ", 2);
         try {
             return free.length == 2 ? Long.parseLong(free[0]) * Long.parseLong(free[1]) : 0;
         } catch (NumberFormatException e) {
@@ -291,8 +284,10 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
 
     /// `stat` prints the directory's line, then one line per file, ending in its number of 512-byte blocks.
     private long memberBytes(String path) {
-        return report.section("directory", path).stream()
-                .flatMap(seen -> seen.text("mode").lines().skip(1))
+        return report.sectionOrEmpty("directory", path)
+                .text("mode")
+                .lines()
+                .skip(1)
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .filter(blocks -> blocks.matches("\\d{1,15}"))
                 .mapToLong(blocks -> BLOCK_BYTES * Long.parseLong(blocks))

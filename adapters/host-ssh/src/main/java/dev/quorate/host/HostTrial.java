@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tries the needs of a plan on one host, in one run of try.sh. `walDirectory` is empty if the log is in the data
-/// directory.
+/// Runs the preflight checks of a plan on one host, in one run of try.sh. `walDirectory` is empty if the log is in
+/// the data directory.
 record HostTrial(Redaction redaction, String walDirectory) {
     private static final Pattern LINE = Pattern.compile("(\\d{1,4}) (\\d{1,3}) (.*)");
     private static final int WORDS = 4;
@@ -38,7 +38,7 @@ record HostTrial(Redaction redaction, String walDirectory) {
         // A shell cannot read etcd's log.
         results.replaceAll((probe, result) ->
                 probe instanceof Probe.WithoutV2(_, var directory) && result instanceof Probe.Result.Met
-                        ? new Logs(redaction, walDirectory).withoutV2(link, directory, deadline)
+                        ? new Logs(redaction, link, directory, walDirectory, deadline).withoutV2()
                         : result);
         return results;
     }
@@ -136,7 +136,7 @@ record HostTrial(Redaction redaction, String walDirectory) {
         };
     }
 
-    /// The sign in front keeps an empty word from getting lost.
+    /// The leading `=` keeps an empty word from getting lost.
     private static String lines(List<String> words) {
         return words.stream().map(word -> "=" + word + "\n").collect(Collectors.joining());
     }

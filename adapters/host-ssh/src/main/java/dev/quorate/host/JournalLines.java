@@ -27,7 +27,7 @@ final class JournalLines {
     private final ContainerLog file = new ContainerLog();
     private String cursor = "";
 
-    /// The previous visit's last entry. The host sends it first if it still has it. Empty once it has arrived.
+    /// The previous connection's last entry. The host sends it first if it still has it. Empty once it has arrived.
     private String known = "";
 
     private long from;
@@ -43,12 +43,13 @@ final class JournalLines {
         return cursor;
     }
 
-    /// Starts a new visit, which begins with the last entry of the previous one.
+    /// Starts reading over a new connection, which begins with the last entry of the previous one.
     synchronized void restart() {
         known = cursor;
     }
 
-    /// Returns the host's time, in microseconds, from which the first visit read entries; zero until it is known.
+    /// Returns the host's time, in microseconds, from which the first connection read entries; zero until it is
+    /// known.
     synchronized long from() {
         return from;
     }
@@ -96,7 +97,7 @@ final class JournalLines {
     }
 
     private void start(String micros) {
-        if (from == 0 && micros.length() < 19 && micros.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (from == 0 && micros.matches("\\d{1,18}")) {
             from = Long.parseLong(micros);
         }
     }
@@ -128,11 +129,8 @@ final class JournalLines {
 
     /// Detects journald's own suppression message. An entry written by a program can have neither of these fields.
     private static boolean isSuppression(JsonNode entry) {
-        var dropped = entry.path(DROPPED).asText();
         return entry.path("_TRANSPORT").asText().equals("driver")
-                && !dropped.isEmpty()
-                && dropped.length() < 19
-                && dropped.chars().allMatch(c -> c >= '0' && c <= '9');
+                && entry.path(DROPPED).asText().matches("\\d{1,18}");
     }
 
     /// journalctl returns invalid UTF-8 and text with control characters as an array of bytes. It returns a field that

@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
 
 /// Collects what a member's Raft snapshot and log say about the members, for [StoredMembership].
 final class LoggedMembers {
-    private static final long CONF_CHANGE = 1;
-    private static final long REMOVE_NODE = 1;
     private static final long UPDATE_NODE = 2;
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot (\\d{1,18})");
     private static final Pattern MEMBER = Pattern.compile("\"Path\":\"/0/members/(\\p{XDigit}+)/raftAttributes\",(.*)");
@@ -50,7 +48,7 @@ final class LoggedMembers {
             while (!changes.isEmpty() && changes.getLast().index() >= index) {
                 changes.removeLast();
             }
-            if (record.data().number(1) == CONF_CHANGE) {
+            if (record.data().number(1) == WalEnd.CONF_CHANGE) {
                 changes.add(parse(index, ProtoFields.of(record.data().bytes(4))));
             }
         }
@@ -74,7 +72,7 @@ final class LoggedMembers {
     private static ConfChange parse(long index, ProtoFields change) {
         var json = StandardCharsets.UTF_8.decode(change.bytes(4).duplicate()).toString();
         var adding = json.contains("\"isPromote\":true") ? ConfChange.Kind.PROMOTE : ConfChange.Kind.ADD;
-        var kind = change.number(2) == REMOVE_NODE
+        var kind = change.number(2) == WalEnd.REMOVE_NODE
                 ? ConfChange.Kind.REMOVE
                 : change.number(2) == UPDATE_NODE ? ConfChange.Kind.UPDATE : adding;
         return new ConfChange(index, kind, EtcdDatabase.parseMember(new MemberId(change.number(3)), json));

@@ -13,32 +13,21 @@ import dev.quorate.core.port.LogRead.Read;
 import dev.quorate.core.redaction.Redaction;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds where a stopped member's log ends and how far its database goes. The last log file is enough, except just
 /// after etcd has started a new file: then the last two are read. If the member list is in doubt, all files since the
 /// newest snapshot are.
-final class Logs {
+///
+/// - `directory`: the data directory
+/// - `walDirectory`: empty if the log is in the data directory
+record Logs(Redaction redaction, SshConnection link, String directory, String walDirectory, Deadline deadline) {
     private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
-
-    /// Exit statuses of `timeout`.
-    private static final int OUT_OF_TIME = 124;
-
-    private static final int KILLED = 137;
 
     /// As a number of files: all that the next start would read.
     private static final int SINCE_SNAPSHOT = 0;
-
-    private final Redaction redaction;
-
-    private final String walDirectory;
-
-    /// `walDirectory` is empty if the log is in the data directory.
-    Logs(Redaction redaction, String walDirectory) {
-        this.walDirectory = walDirectory;
-        this.redaction = redaction;
-    }
 
     /// Whether a process may be writing the log.
     enum Use {
@@ -56,33 +45,30 @@ final class Logs {
 
     private record NoEntry() implements Attempt {}
 
-    LogRead read(Use use, Address host, SshConnection link, String directory, Deadline deadline) {
-        return settle(use, host, link, directory, deadline).answer();
+    LogRead read(Use use, Address host) {
+        return settle(use, host).answer();
     }
 
     /// Returns empty if the log is in use, damaged or unreachable.
-    Optional<WalTail> tail(Address host, SshConnection link, String directory, Deadline deadline) {
-        return settle(Use.STOPPED, host, link, directory, deadline).tail();
+    Optional<WalTail> tail(Address host) {
+        return settle(Use.STOPPED, host).tail();
     }
 
-    /// Looks for another member's entry in this log.
-    Shared has(LogEntry entry, SshConnection link, String directory, Deadline deadline) {
+    /// Searches for another member's entry in this log.
+    Shared has(LogEntry entry) {
         if (!ScriptArguments.isPath(directory)) {
             return Shared.UNKNOWN;
         }
         var stream = new LogStream(CommittedEntries.at(entry.index()));
-        var command =
-                Command.asked(stream.questions(), Script.LOG_END, directory, "2", "any", Long.toString(entry.index()));
-        return link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited
+        return runScript(stream, "2", "any", Long.toString(entry.index())) instanceof Answer.Exited
                 ? stream.has(entry)
                 : Shared.UNKNOWN;
     }
 
     /// Reads all that the next start would apply again, and finds what etcd 3.6 cannot apply.
-    Probe.Result withoutV2(SshConnection link, String directory, Deadline deadline) {
+    Probe.Result withoutV2() {
         var stream = new LogStream();
-        var command = Command.asked(stream.questions(), Script.LOG_END, directory, "1", "any", "replayed");
-        if (!(link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited)
+        if (!(runScript(stream, "1", "any", "replayed") instanceof Answer.Exited)
                 || stream.tail().isEmpty()) {
             return new Probe.Result.Untried(
                     "I did not get through its log, so run `etcdutl check v2store` of 3.5.32 or a later 3.5 there");
@@ -95,21 +81,20 @@ final class Logs {
     /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.
     static Optional<DatabaseEnd> database(SshConnection link, String file, Deadline deadline) {
         var stream = new LogStream();
-        return ScriptArguments.isPath(file)
-                        && link.run(Command.asked(stream.questions(), Script.DATABASE_END, file), stream, deadline)
-                                instanceof Answer.Exited
+        var command = Command.of(Script.DATABASE_END, file).withInput(stream.questions());
+        return ScriptArguments.isPath(file) && link.run(command, stream, deadline) instanceof Answer.Exited
                 ? stream.database()
                 : Optional.empty();
     }
 
-    private Settled settle(Use use, Address host, SshConnection link, String directory, Deadline deadline) {
+    private Settled settle(Use use, Address host) {
         if (!ScriptArguments.isPath(directory)) {
             return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
         }
-        return switch (lastFiles(1, use, host, link, directory, deadline)) {
+        return switch (lastFiles(1, use, host)) {
             case Settled settled -> settled;
             case NoEntry _ ->
-                switch (lastFiles(2, use, host, link, directory, deadline)) {
+                switch (lastFiles(2, use, host)) {
                     case Settled settled -> settled;
                     case NoEntry _ ->
                         notRead(host + ": the log in " + directory
@@ -118,16 +103,9 @@ final class Logs {
         };
     }
 
-    private Attempt lastFiles(
-            int count, Use use, Address host, SshConnection link, String directory, Deadline deadline) {
+    private Attempt lastFiles(int count, Use use, Address host) {
         var stream = new LogStream();
-        var command = Command.asked(
-                stream.questions(),
-                Script.LOG_END,
-                directory,
-                Integer.toString(count),
-                use.name().toLowerCase(Locale.ROOT));
-        return switch (link.run(command.withLogIn(walDirectory), stream, deadline)) {
+        return switch (runScript(stream, Integer.toString(count), use.name().toLowerCase(Locale.ROOT))) {
             case Answer.NotSent(_, var why, var instead) ->
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case Answer.Lost(var obstacle, var why) ->
@@ -136,32 +114,37 @@ final class Logs {
             case Answer.Exited exited ->
                 count != SINCE_SNAPSHOT
                                 && stream.needsEarlierFiles()
-                                && lastFiles(SINCE_SNAPSHOT, use, host, link, directory, deadline)
-                                        instanceof Settled whole
+                                && lastFiles(SINCE_SNAPSHOT, use, host) instanceof Settled whole
                                 && whole.answer() instanceof Read
                         ? whole
-                        : ended(stream, exited, host, link.user(), directory);
+                        : ended(stream, exited, host);
         };
     }
 
-    private Attempt ended(LogStream stream, Answer.Exited exited, Address host, String user, String directory) {
+    private Answer runScript(LogStream stream, String... arguments) {
+        var all = Stream.concat(Stream.of(directory), Stream.of(arguments)).toArray(String[]::new);
+        var command = Command.of(Script.LOG_END, all).withInput(stream.questions());
+        return link.run(command.withLogIn(walDirectory), stream, deadline);
+    }
+
+    private Attempt ended(LogStream stream, Answer.Exited exited, Address host) {
         if (!stream.begun()) {
-            return notRead(host + ": sudo without a password does not work for " + user + redaction.aside(exited.err())
-                    + ". Allow it in /etc/sudoers.d.");
+            return notRead(host + ": sudo without a password does not work for " + link.user()
+                    + redaction.aside(exited.err()) + ". Allow it in /etc/sudoers.d.");
         }
         return switch (exited.status()) {
             case 0 ->
                 stream.reading()
-                        .map(reading -> settled(reading, stream, host, directory))
+                        .map(reading -> settled(reading, stream, host))
                         .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
                                 + redaction.aside(exited.err()) + ". Check that its disk is readable."));
-            case OUT_OF_TIME, KILLED ->
+            case Command.TIMED_OUT, Command.KILLED ->
                 notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
-            default -> notRead(host + " refused: " + refusal(exited) + ".");
+            default -> notRead(host + " refused: " + exited.describeFailure(redaction) + ".");
         };
     }
 
-    private static Attempt settled(WalEnd.Reading reading, LogStream stream, Address host, String directory) {
+    private Attempt settled(WalEnd.Reading reading, LogStream stream, Address host) {
         var database = stream.database();
         return switch (reading) {
             case WalEnd.Found(var end) -> new Settled(new Read(end, database), stream.tail());
@@ -172,11 +155,6 @@ final class Logs {
                                 + ". Recover from another host, or try to start etcd on a copy of the data.",
                         database));
         };
-    }
-
-    private String refusal(Answer.Exited exited) {
-        var said = redaction.said(exited.err());
-        return said.isEmpty() ? "exit status " + exited.status() : said;
     }
 
     private static Settled notRead(String why) {

@@ -22,13 +22,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A read-only visit to a host. It takes one command, or two if the first answer points to a data directory that the
-/// script did not anticipate.
+/// Observes a host without changing it. That takes one command, or two if the first answer points to a data
+/// directory that the script did not anticipate.
 final class Look {
     private static final Logger LOG = LoggerFactory.getLogger(Look.class);
 
     private static final int USUAL_PORT = 2379;
     private static final int MOST_CANDIDATES = 8;
+    private static final Unseen UNSAFE_FOCUS = new Unseen(
+            Obstacle.OTHER,
+            "the plan names a unit or a directory that no command may name",
+            "Unit names end in .service; directories are absolute paths of plain characters.");
+    private static final Unseen UNREADABLE = new Unseen(
+            Obstacle.OTHER, "I cannot parse its answer", "Log in there and see whether somebody has changed the host.");
 
     private final Map<Address, Integer> clientPorts;
     private final Clock clock;
@@ -49,23 +55,24 @@ final class Look {
     /// of their files.
     private record Program(String path, String stamp, HostReading.Versions versions) {}
 
-    /// The last whole look at a host; `roots` are systemd's unit paths there.
+    /// The last full observation of a host; `roots` are systemd's unit paths there.
     private record Whole(Instant at, String roots, Facts facts) {}
 
-    /// How long a look may reuse facts from the last whole look.
+    /// How long a brief observation may reuse facts from the last full observation.
     private static final Duration YOUNG = Duration.ofSeconds(1);
 
-    /// Returns the separate WAL directory found by the last look at the data, or an empty string.
+    /// Returns the separate WAL directory found by the last observation of the data, or an empty string.
     String walDirectory(Address host) {
         return walDirectories.getOrDefault(host, "");
     }
 
-    /// Returns the detached podman container that a look saw on the host, or an empty string.
+    /// Returns the detached podman container that an observation saw on the host, or an empty string.
     String loggingContainer(Address host) {
         return containers.getOrDefault(host, "");
     }
 
-    /// Returns a brief look to run after an action, if an earlier whole look found that the unit owns etcd.
+    /// Returns the command for a brief observation after an action, if an earlier full one found that the unit owns
+    /// etcd.
     Optional<Command> after(HostFocus focus) {
         return Optional.ofNullable(fullLooks.get(focus.address()))
                 .filter(whole -> whole.facts().owner() instanceof Unit && ScriptArguments.isPath(focus.dataDirectory()))
@@ -74,53 +81,51 @@ final class Look {
                         .withLogIn(focus.walDirectory()));
     }
 
-    /// Parses the output of that brief look. Returns empty if it is incomplete or invalid.
+    /// Parses the output of that brief observation. Returns empty if it is incomplete or invalid.
     Optional<HostView> after(HostFocus focus, String out, Duration took) {
         try {
-            return read(focus, out, took);
+            var reading = new HostReading(Report.read(out), Optional.of(focus.dataDirectory()), Optional.empty());
+            return Optional.ofNullable(fullLooks.get(focus.address()))
+                    .flatMap(whole -> reading.facts(whole.facts()))
+                    .map(facts -> new Reached(
+                            focus.address(), new Evidence(clock.now(), "ssh " + focus.address(), took), facts));
         } catch (RuntimeException e) {
             LOG.warn("what {} answers after an act makes no sense", focus.address(), e);
             return Optional.empty();
         }
     }
 
-    private Optional<HostView> read(HostFocus focus, String out, Duration took) {
-        var reading = new HostReading(Report.read(out), Optional.of(focus.dataDirectory()), Optional.empty());
-        return Optional.ofNullable(fullLooks.get(focus.address()))
-                .flatMap(whole -> reading.facts(whole.facts()))
-                .map(facts ->
-                        new Reached(focus.address(), new Evidence(clock.now(), "ssh " + focus.address(), took), facts));
-    }
-
     /// An attacker who controls a host controls all its output, including that of sshd. An exception caused by that
-    /// output fails only the look at this host.
+    /// output fails only the observation of this host.
     HostView at(Address host, SshConnection link, Optional<HostFocus> focus, Deadline deadline) {
         var start = System.nanoTime();
+        if (!focus.map(Look::isSafe).orElse(true)) {
+            return toView(host, UNSAFE_FOCUS, start);
+        }
         try {
-            return at(host, link, focus, deadline, start);
+            return briefly(host, link, focus, deadline)
+                    .orElseGet(() -> toView(host, fullLook(host, link, focus, deadline), start));
         } catch (RuntimeException e) {
             LOG.warn("what {} answers to a look makes no sense", host, e);
-            return unreadableReport(host, start);
+            return toView(host, UNREADABLE, start);
         }
     }
 
-    private HostView at(Address host, SshConnection link, Optional<HostFocus> focus, Deadline deadline, long start) {
-        var unit = focus.map(HostFocus::unit).orElse("");
-        var directory = focus.map(HostFocus::dataDirectory);
-        if ((!unit.isEmpty() && !ScriptArguments.isUnit(unit))
-                || directory.filter(path -> !ScriptArguments.isPath(path)).isPresent()) {
-            return unreached(
-                    host,
-                    start,
-                    Obstacle.OTHER,
-                    "the plan names a unit or a directory that no command may name",
-                    "Unit names end in .service; directories are absolute paths of plain characters.");
-        }
-        return briefly(host, link, focus, deadline).orElseGet(() -> fullLook(host, link, unit, focus, deadline, start));
+    private static boolean isSafe(HostFocus focus) {
+        return (focus.unit().isEmpty() || ScriptArguments.isUnit(focus.unit()))
+                && ScriptArguments.isPath(focus.dataDirectory());
     }
 
-    /// Rechecks what a recent whole look of this run saw, without searching. A look that a plan is based on is always
-    /// whole, because even a second-old reading of free disk space may be wrong.
+    private HostView toView(Address host, Attempt attempt, long start) {
+        return switch (attempt) {
+            case Seen(var answer, var reading) -> reached(host, answer, reading, start);
+            case Unseen(var obstacle, var why, var instead) ->
+                new Unreached(host, evidence(host, start), obstacle, why, instead);
+        };
+    }
+
+    /// Rechecks what a recent full observation of this run saw, without searching. One that a plan is based on is
+    /// always full, because even a second-old reading of free disk space may be wrong.
     private Optional<HostView> briefly(Address host, SshConnection link, Optional<HostFocus> focus, Deadline deadline) {
         return focus.filter(_ -> isYoung(host))
                 .flatMap(this::after)
@@ -135,32 +140,19 @@ final class Look {
         return whole != null && clock.now().isBefore(whole.at().plus(YOUNG));
     }
 
-    private HostView fullLook(
-            Address host, SshConnection link, String unit, Optional<HostFocus> focus, Deadline deadline, long start) {
-        var view = unit.isEmpty()
-                ? ofThisCluster(host, link, deadline, start)
-                : once(host, link, unit, focus, deadline, start);
-        return switch (view) {
-            case Seen(var answer, var reading)
-            when misses(reading) ->
-                switch (once(
-                        host,
-                        link,
-                        reading.unitName().orElse(unit),
-                        reading.directory().map(path -> new HostFocus(host, unit, path, reading.walDirectory())),
-                        deadline,
-                        start)) {
-                    case Seen(var second, var whole) -> reached(host, second, whole, start);
-                    case Unseen(var why) -> why;
-                };
-            case Seen(var answer, var reading) -> reached(host, answer, reading, start);
-            case Unseen(var why) -> why;
-        };
+    private Attempt fullLook(Address host, SshConnection link, Optional<HostFocus> focus, Deadline deadline) {
+        var unit = focus.map(HostFocus::unit).orElse("");
+        var first = unit.isEmpty() ? ofThisCluster(host, link, deadline) : once(host, link, unit, focus, deadline);
+        if (first instanceof Seen(_, var reading) && misses(reading)) {
+            var found = reading.directory().map(path -> new HostFocus(host, unit, path, reading.walDirectory()));
+            return once(host, link, reading.unitName().orElse(unit), found, deadline);
+        }
+        return first;
     }
 
     /// The script picks the most active unit. While this cluster's etcd is down, that may be another cluster's.
-    private Attempt ofThisCluster(Address host, SshConnection link, Deadline deadline, long start) {
-        var first = once(host, link, "", Optional.empty(), deadline, start);
+    private Attempt ofThisCluster(Address host, SshConnection link, Deadline deadline) {
+        var first = once(host, link, "", Optional.empty(), deadline);
         if (!(first instanceof Seen(_, var found))
                 || found.clientPorts().isEmpty()
                 || found.clientPorts().contains(port(host))) {
@@ -170,7 +162,7 @@ final class Look {
                 .filter(ScriptArguments::isUnit)
                 .distinct()
                 .limit(MOST_CANDIDATES)
-                .map(unit -> once(host, link, unit, Optional.empty(), deadline, start))
+                .map(unit -> once(host, link, unit, Optional.empty(), deadline))
                 .filter(other -> other instanceof Seen(_, var reading)
                         && reading.clientPorts().contains(port(host)))
                 .findFirst()
@@ -185,14 +177,13 @@ final class Look {
 
     private record Seen(Answer.Exited answer, HostReading reading) implements Attempt {}
 
-    private record Unseen(HostView why) implements Attempt {}
+    private record Unseen(Obstacle obstacle, String why, String instead) implements Attempt {}
 
     private static boolean misses(HostReading reading) {
         return reading.directory().filter(path -> !reading.describes(path)).isPresent();
     }
 
-    private Attempt once(
-            Address host, SshConnection link, String unit, Optional<HostFocus> focus, Deadline deadline, long start) {
+    private Attempt once(Address host, SshConnection link, String unit, Optional<HostFocus> focus, Deadline deadline) {
         var directory = focus.map(HostFocus::dataDirectory);
         var known = Optional.ofNullable(programs.get(host));
         var arguments = new ArrayList<>(List.of(
@@ -207,16 +198,10 @@ final class Look {
         var command = Command.of(Script.LOOK, arguments.toArray(String[]::new))
                 .withLogIn(focus.map(HostFocus::walDirectory).orElse(""));
         return switch (link.run(command, deadline)) {
-            case Answer.NotSent(var obstacle, var why, var instead) ->
-                new Unseen(unreached(host, start, obstacle, why, instead));
+            case Answer.NotSent(var obstacle, var why, var instead) -> new Unseen(obstacle, why, instead);
             case Answer.Lost(var obstacle, var why) ->
-                new Unseen(unreached(
-                        host,
-                        start,
-                        obstacle,
-                        why + " while we looked",
-                        "I only read there, so it is safe to ask again."));
-            case Answer.Exited exited -> read(host, link, exited, directory, known, start);
+                new Unseen(obstacle, why + " while we looked", "I only read there, so it is safe to ask again.");
+            case Answer.Exited exited -> read(host, link, exited, directory, known);
         };
     }
 
@@ -225,43 +210,34 @@ final class Look {
             SshConnection link,
             Answer.Exited exited,
             Optional<String> directory,
-            Optional<Program> known,
-            long start) {
+            Optional<Program> known) {
         var report = Report.read(exited.out());
         if (!report.has("root")) {
-            return new Unseen(unreached(
-                    host,
-                    start,
+            return new Unseen(
                     Obstacle.NO_SUDO,
                     "login works, but sudo without a password does not" + redaction.aside(exited.err()),
-                    "Let " + link.user() + " run sudo without a password there (a file in /etc/sudoers.d)."));
+                    "Let " + link.user() + " run sudo without a password there (a file in /etc/sudoers.d).");
         }
         if (report.has("lacks")) {
-            return new Unseen(unreached(
-                    host,
-                    start,
+            return new Unseen(
                     Obstacle.OTHER,
                     "it has no busctl, which comes with systemd",
-                    "Host plans need a host that runs systemd."));
+                    "Host plans need a host that runs systemd.");
         }
         if (report.has("unanswered")) {
-            return new Unseen(unreached(
-                    host,
-                    start,
+            return new Unseen(
                     Obstacle.OTHER,
                     "systemd does not answer there" + redaction.aside(report.text("unanswered")),
-                    "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`."));
+                    "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`.");
         }
         if (HostReading.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
-            return new Unseen(unreadableReport(host, start));
+            return UNREADABLE;
         }
         if (!report.has("end")) {
-            return new Unseen(unreached(
-                    host,
-                    start,
+            return new Unseen(
                     Obstacle.TIMEOUT,
                     "inspecting it timed out" + redaction.aside(exited.err()),
-                    "Check the load on the host."));
+                    "Check the load on the host.");
         }
         var remembered = known.filter(program -> program.path().equals(report.text("program")))
                 .filter(program -> program.stamp().equals(report.text("stamp")))
@@ -297,19 +273,6 @@ final class Look {
                 ? facts
                 : facts.with(symptoms.saying(
                         redaction.lines(symptoms.lastLines().stream()).toList()));
-    }
-
-    private HostView unreadableReport(Address host, long start) {
-        return unreached(
-                host,
-                start,
-                Obstacle.OTHER,
-                "I cannot parse its answer",
-                "Log in there and see whether somebody has changed the host.");
-    }
-
-    private HostView unreached(Address host, long start, Obstacle obstacle, String why, String instead) {
-        return new Unreached(host, evidence(host, start), obstacle, why, instead);
     }
 
     private Evidence evidence(Address host, long start) {

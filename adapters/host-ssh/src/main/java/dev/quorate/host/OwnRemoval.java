@@ -8,9 +8,6 @@ import java.util.Map;
 /// Follows a log's records and finds a removal of its own member among the entries that are not known to be committed.
 /// etcd would apply that removal and exit, at this start and at every later one.
 final class OwnRemoval {
-    private static final long CONF_CHANGE = 1;
-    private static final long REMOVE_NODE = 1;
-
     private long member;
     private final List<ProtoFields> entries = new ArrayList<>();
 
@@ -48,10 +45,10 @@ final class OwnRemoval {
 
     /// `raftpb.ConfChange{Type=2, NodeID=3}`.
     private boolean removesIt(ProtoFields entry) {
-        if (entry.number(1) != CONF_CHANGE) {
+        if (entry.number(1) != WalEnd.CONF_CHANGE) {
             return false;
         }
         var change = ProtoFields.of(entry.bytes(4));
-        return change.number(2) == REMOVE_NODE && change.number(3) == member;
+        return change.number(2) == WalEnd.REMOVE_NODE && change.number(3) == member;
     }
 }

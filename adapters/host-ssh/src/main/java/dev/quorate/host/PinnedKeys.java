@@ -1,10 +1,9 @@
 package dev.quorate.host;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import dev.quorate.core.cluster.Sha256;
 import java.io.IOException;
 import java.io.StringReader;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.Base64;
 import java.util.List;
@@ -115,12 +114,10 @@ final class PinnedKeys extends OpenSSHKnownHosts {
 
     /// Returns the fingerprint as `ssh-keygen -l` prints it.
     static String fingerprint(PublicKey key) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(blob(key));
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(Sha256.newDigest().digest(blob(key)));
     }
 
     private static byte[] blob(PublicKey key) {

@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 
 /// The processes that listen on etcd's ports, and whether something other than a unit manages one of them.
 record PortOwners(List<Holder> holders) {
-
     /// Maps parts of a control group's path to the program that makes such groups. The first match counts.
     /// Outer ones come first, because kubelet's pods are containerd's containers.
     private static final List<Map.Entry<String, String>> KEEPERS = List.of(

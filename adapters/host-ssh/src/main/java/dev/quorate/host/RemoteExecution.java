@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// One command on one channel, from opening to exit status. The caller gets an answer by the deadline whatever the
 /// network does. A command that still hangs is dropped with its connection, as a channel cannot be closed alone.
 final class RemoteExecution {
-    /// A look prints about 20 KiB, plus a few files of at most 64 KiB each. Parsing a hostile answer takes thirty
-    /// times its length in memory.
+    /// An observation prints about 20 KiB, plus a few files of at most 64 KiB each. Parsing a hostile answer takes
+    /// thirty times its length in memory.
     private static final int MOST_OUTPUT = 512 * 1024;
 
     private static final int MOST_COMPLAINT = 64 * 1024;
@@ -33,7 +33,7 @@ final class RemoteExecution {
     /// The first update wins: either the command may start, or the caller has given up and it must never start.
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.OPENING);
 
-    /// The connection that this visit uses or is opening; null while it waits for other visits.
+    /// The connection that this command uses or is opening; null while it waits for other commands.
     private volatile @Nullable SSHClient connection;
 
     private enum Stage {
@@ -42,7 +42,7 @@ final class RemoteExecution {
         ABANDONED
     }
 
-    /// - `sip`: reads a look's stdout first; the answer holds the start of what it leaves unread
+    /// - `reader`: reads a read-only script's stdout first; the answer holds the start of what it leaves unread
     /// - `sending`: the deadline for starting the command
     RemoteExecution(SshConnection link, Command command, StreamDrainer.Condition sip, Deadline sending) {
         this.link = link;
@@ -177,7 +177,6 @@ final class RemoteExecution {
     }
 
     private static Answer notSent(Obstacle obstacle, String why) {
-        return new Answer.NotSent(
-                obstacle, why, "Check that the host is up and not frozen, and that no firewall drops our packets.");
+        return new Answer.NotSent(obstacle, why, Dialer.CHECK_HOST);
     }
 }

@@ -28,14 +28,11 @@ record Report(List<Pair> pairs) {
     }
 
     boolean has(String key) {
-        return pairs.stream().anyMatch(pair -> pair.key().equals(key));
+        return value(key).isPresent();
     }
 
     Optional<String> value(String key) {
-        return pairs.stream()
-                .filter(pair -> pair.key().equals(key))
-                .map(Pair::value)
-                .findFirst();
+        return values(key).stream().findFirst();
     }
 
     String text(String key) {
@@ -47,6 +44,11 @@ record Report(List<Pair> pairs) {
                 .filter(pair -> pair.key().equals(key))
                 .map(Pair::value)
                 .toList();
+    }
+
+    /// Returns `section`, or a report without pairs.
+    Report sectionOrEmpty(String key, String value) {
+        return section(key, value).orElseGet(() -> new Report(List.of()));
     }
 
     /// The part that begins with this key and value and ends before the next such key.

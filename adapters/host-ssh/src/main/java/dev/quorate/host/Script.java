@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All scripts that we run on a host, each in a file next to this class. Their text is constant; anything that varies
+/// All scripts that we run on a host, each in a resource file of its own. Their text is constant; anything that varies
 /// between calls is passed as arguments or on stdin.
 enum Script {
     LOOK("look", "containers", "dependents"),
@@ -39,7 +39,7 @@ enum Script {
     FOLLOW("follow", "containers"),
     /// This fragment runs before each action, never alone.
     READY("ready"),
-    /// This fragment runs between an action and the look after it, never alone.
+    /// This fragment runs between an action and the observation after it, never alone.
     AFTER_ACT("after-act");
 
     private final String file;
@@ -105,7 +105,7 @@ enum Script {
     }
 
     private static String read(String name) {
-        try (var stream = Script.class.getResourceAsStream(name)) {
+        try (var stream = Script.class.getResourceAsStream("/dev/quorate/host/" + name)) {
             if (stream == null) {
                 throw new IllegalStateException("the script " + name + " is not in the jar");
             }

@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
-/// Splits the output of an action and the look after it. The action's output contains no NUL and is followed by its
-/// exit status between two NULs, so an unfinished look does not affect the action's result.
+/// Splits the output of an action and the observation after it. The action's output contains no NUL and is followed
+/// by its exit status between two NULs, so an unfinished observation does not affect the action's result.
 record SplitOutput(Answer.Exited act, String look) {
     static SplitOutput of(Answer.Exited exited) {
         var out = exited.out();

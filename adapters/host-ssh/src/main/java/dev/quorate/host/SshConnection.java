@@ -60,7 +60,7 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
         return run(command, _ -> {}, deadline);
     }
 
-    /// Runs a command whose output is too long for an `Answer`: `sip` reads stdout as it arrives.
+    /// Runs a command whose output is too long for an `Answer`: `reader` reads stdout as it arrives.
     Answer run(Command command, StreamDrainer.Condition sip, Deadline deadline) {
         var sending = deadline.orSooner(SOON);
         if (!enter(sending)) {
@@ -123,7 +123,7 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
     /// is retried once. `trying` receives each connection before it is used.
     Opened open(Deadline deadline, Consumer<SSHClient> trying) {
         var kept = client.get();
-        if (kept != null && kept.isConnected() && kept.isAuthenticated()) {
+        if (kept != null && Dialer.isAlive(kept)) {
             trying.accept(kept);
             try {
                 return new Channel(kept, kept.startSession());
@@ -156,7 +156,7 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
         }
         try {
             var kept = client.get();
-            if (kept != null && kept.isConnected() && kept.isAuthenticated()) {
+            if (kept != null && Dialer.isAlive(kept)) {
                 trying.accept(kept);
                 return new Dialer.Open(kept);
             }

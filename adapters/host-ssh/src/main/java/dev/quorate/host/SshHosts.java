@@ -36,8 +36,8 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     private final Map<Address, SshConnection> links = new ConcurrentHashMap<>();
 
-    /// Work on data has its own connections. It may keep the disk busy for half an hour, and a look that times out as
-    /// a result drops its connection.
+    /// Work on data has its own connections. It may keep the disk busy for half an hour, and an observation that
+    /// times out as a result drops its connection.
     private final Map<Address, SshConnection> linksForData = new ConcurrentHashMap<>();
 
     /// The configured name to dial for a host that goes by another.
@@ -48,14 +48,10 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     /// Uses a `Redaction` that knows none of our own secrets.
     public SshHosts(SshSettings settings, Clock clock) {
-        this(settings, clock, new Redaction());
+        this(settings, clock, new Redaction(), new SharedSsh(clock));
     }
 
     /// All output from a host passes through `redaction`.
-    public SshHosts(SshSettings settings, Clock clock, Redaction redaction) {
-        this(settings, clock, redaction, new SharedSsh(clock));
-    }
-
     public SshHosts(SshSettings settings, Clock clock, Redaction redaction, SharedSsh shared) {
         this.shared = shared;
         this.leave = shared.join();
@@ -101,25 +97,23 @@ public final class SshHosts implements HostPort, AutoCloseable {
     @Override
     public Outcome act(Action.OnHost action, Duration deadline) {
         return new HostActions(redaction, look.walDirectory(action.host()))
-                .act(action, link(action), Deadline.in(deadline));
+                .act(action, Optional.empty(), link(action), Deadline.in(deadline))
+                .outcome();
     }
 
     @Override
     public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return new Logs(redaction, look.walDirectory(host))
-                .read(Logs.Use.STOPPED, host, link(host), dataDirectory, Deadline.in(deadline));
+        return walReader(host, dataDirectory, deadline).read(Logs.Use.STOPPED, host);
     }
 
     @Override
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return new Logs(redaction, look.walDirectory(host))
-                .read(Logs.Use.ANY, host, link(host), dataDirectory, Deadline.in(deadline));
+        return walReader(host, dataDirectory, deadline).read(Logs.Use.ANY, host);
     }
 
     @Override
     public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return new Logs(redaction, look.walDirectory(host))
-                .has(entry, link(host), dataDirectory, Deadline.in(deadline));
+        return walReader(host, dataDirectory, deadline).has(entry);
     }
 
     @Override
@@ -159,6 +153,10 @@ public final class SshHosts implements HostPort, AutoCloseable {
         links.values().forEach(SshConnection::close);
         linksForData.values().forEach(SshConnection::close);
         leave.run();
+    }
+
+    private Logs walReader(Address host, String dataDirectory, Duration deadline) {
+        return new Logs(redaction, link(host), dataDirectory, look.walDirectory(host), Deadline.in(deadline));
     }
 
     private SshConnection link(Action.OnHost action) {

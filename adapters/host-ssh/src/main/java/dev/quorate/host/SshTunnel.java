@@ -30,7 +30,7 @@ public final class SshTunnel implements Tunnel {
             return this == LOOPBACK ? new Url(endpoint.scheme(), "127.0.0.1", endpoint.port()) : endpoint;
         }
 
-        /// As the configuration has it.
+        /// Returns the value as it is written in the configuration.
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }

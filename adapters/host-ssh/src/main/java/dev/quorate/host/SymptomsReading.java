@@ -1,11 +1,7 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Symptoms;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,29 +45,19 @@ record SymptomsReading(Report report, Report directory) {
         return report.values("certificate-file").stream()
                 .reduce((_, later) -> later)
                 .filter(ScriptArguments::isPath)
-                .flatMap(path -> report.section("certificate-file", path)
-                        .flatMap(file -> certificate(path, file.text("certificate"))));
+                .flatMap(path -> certificate(
+                        path, report.sectionOrEmpty("certificate-file", path).text("certificate")));
     }
 
-    static Optional<Symptoms.Certificate> certificate(String path, String text) {
-        try {
-            var found = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)));
-            var names = new TreeSet<String>();
-            var others = found.getSubjectAlternativeNames();
-            if (others != null) {
-                others.stream()
-                        .map(name -> name.get(1))
-                        .filter(String.class::isInstance)
-                        .map(String.class::cast)
-                        .filter(NAME.asMatchPredicate())
-                        .forEach(names::add);
-            }
-            return Optional.of(new Symptoms.Certificate(
-                    path, found.getNotBefore().toInstant(), found.getNotAfter().toInstant(), names));
-        } catch (CertificateException e) {
-            return Optional.empty();
-        }
+    static Optional<Symptoms.Certificate> certificate(String path, String pem) {
+        return CertificateChain.parse(pem)
+                .map(chain -> new Symptoms.Certificate(
+                        path,
+                        chain.from(),
+                        chain.until(),
+                        chain.names().stream()
+                                .filter(NAME.asMatchPredicate())
+                                .collect(Collectors.toCollection(TreeSet::new))));
     }
 
     /// Parses `yes DEVICE DIRECTORY UNIT`. The first word is `no` if the device is missing.

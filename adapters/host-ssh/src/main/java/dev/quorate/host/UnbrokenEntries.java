@@ -6,9 +6,6 @@ import dev.quorate.core.database.ProtoFields;
 /// force-new-cluster drops entries and keeps their effect on the database. It then uses their indexes again, and
 /// removes the other members without a request.
 final class UnbrokenEntries {
-    private static final long CONF_CHANGE = 1;
-    private static final long REMOVE_NODE = 1;
-
     private long last;
     private boolean broken;
 
@@ -28,10 +25,10 @@ final class UnbrokenEntries {
 
     /// `raftpb.ConfChange{ID=1, Type=2}`. The id is that of the request.
     private static boolean isForced(ProtoFields entry) {
-        if (entry.number(1) != CONF_CHANGE) {
+        if (entry.number(1) != WalEnd.CONF_CHANGE) {
             return false;
         }
         var change = ProtoFields.ofStart(entry.bytes(4));
-        return change.number(2) == REMOVE_NODE && change.number(1) == 0;
+        return change.number(2) == WalEnd.REMOVE_NODE && change.number(1) == 0;
     }
 }

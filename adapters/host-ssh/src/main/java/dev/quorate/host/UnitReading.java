@@ -113,9 +113,10 @@ final class UnitReading {
     }
 
     private List<String> environmentFiles() {
-        var files = new ArrayList<String>();
-        value("EnvironmentFiles").forEach(file -> files.add(file.path(0).asText()));
-        return files;
+        return value("EnvironmentFiles")
+                .valueStream()
+                .map(file -> file.path(0).asText())
+                .toList();
     }
 
     /// ExecStart is a list of (program, argv, ...). Variables in it are not expanded.
@@ -137,8 +138,6 @@ final class UnitReading {
     }
 
     private static List<String> texts(JsonNode array) {
-        var texts = new ArrayList<String>();
-        array.forEach(text -> texts.add(text.asText()));
-        return texts;
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 }

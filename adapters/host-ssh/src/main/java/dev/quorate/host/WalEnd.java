@@ -18,6 +18,11 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     static final long STATE = 3;
     static final long SNAPSHOT = 5;
 
+    /// The `raftpb.EntryType` of a membership change, and the `raftpb.ConfChangeType` of a removal.
+    static final long CONF_CHANGE = 1;
+
+    static final long REMOVE_NODE = 1;
+
     record Snapshot(long index, long term) {}
 
     /// The result of reading the last files of a log.
@@ -37,10 +42,6 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     private record ScanFailed(String why) implements Scan {}
 
     /// `log` is the content of `files`, concatenated in order.
-    static Reading read(InputStream log, List<WalFile> files) throws IOException {
-        return read(log, files, _ -> {}, _ -> {});
-    }
-
     /// `tail` receives the position where the last file ends, and `each` every whole record.
     static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail, Consumer<WalRecords.Whole> each)
             throws IOException {

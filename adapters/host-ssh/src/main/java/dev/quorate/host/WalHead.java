@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.database.ProtoFields;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
@@ -16,10 +17,7 @@ import java.util.Optional;
 /// the metadata: `etcdserverpb.Metadata{NodeID=1, ClusterID=2}` (etcd's server/storage/wal/encoder.go and
 /// wal.go; the same in 2.x).
 final class WalHead {
-    private static final long METADATA = 1;
-    private static final long CHECKSUM = 4;
     private static final int LONGEST_RECORD = 4096;
-    private static final int LONGEST_NUMBER = 10;
 
     private WalHead() {}
 
@@ -27,11 +25,11 @@ final class WalHead {
     static Optional<WalIdentity> read(byte[] head) {
         var bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
         var record = frame(bytes);
-        while (record.isPresent() && ProtoFields.of(record.get()).number(1) == CHECKSUM) {
+        while (record.isPresent() && ProtoFields.of(record.get()).number(1) == WalRecords.CHECKSUM) {
             record = frame(bytes);
         }
         return record.map(ProtoFields::of)
-                .filter(fields -> fields.number(1) == METADATA)
+                .filter(fields -> fields.number(1) == WalEnd.METADATA)
                 .map(fields -> ProtoFields.of(fields.bytes(3)))
                 .map(ids -> new WalIdentity(new MemberId(ids.number(1)), new ClusterId(ids.number(2))))
                 .filter(identity -> !identity.member().isNobody());
@@ -39,20 +37,10 @@ final class WalHead {
 
     /// Returns the metadata record with the member and cluster IDs, in hex, as etcd writes it.
     static String metadata(WalIdentity identity) {
-        var bytes = ByteBuffer.allocate(2 * (1 + LONGEST_NUMBER));
-        number(bytes, 1, identity.member().value());
-        number(bytes, 2, identity.cluster().value());
-        return HexFormat.of().formatHex(bytes.array(), 0, bytes.position());
-    }
-
-    /// Writes a varint: seven bits per byte, lowest first. A set high bit means that more bytes follow.
-    private static void number(ByteBuffer bytes, int field, long value) {
-        bytes.put((byte) (field << 3));
-        var rest = value;
-        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-            bytes.put((byte) ((rest & 0x7f) | 0x80));
-        }
-        bytes.put((byte) rest);
+        var message = new ByteArrayOutputStream();
+        ProtoFields.writeNumber(message, 1, identity.member().value());
+        ProtoFields.writeNumber(message, 2, identity.cluster().value());
+        return HexFormat.of().formatHex(message.toByteArray());
     }
 
     static long length(long field) {

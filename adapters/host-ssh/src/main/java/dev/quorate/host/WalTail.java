@@ -11,7 +11,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
@@ -23,10 +22,10 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`, where the type 0 adds a voter.
     WalTail promoting(MemberId learner) {
         var change = new ByteArrayOutputStream();
-        number(change, 2, 0);
-        number(change, 3, learner.value());
+        ProtoFields.writeNumber(change, 2, 0);
+        ProtoFields.writeNumber(change, 3, learner.value());
         var context = "{\"id\":" + Long.toUnsignedString(learner.value()) + ",\"isPromote\":true}";
-        bytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
+        ProtoFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
         var entry = new ProtoFields(
                 Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
         return new WalTail(
@@ -38,16 +37,14 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
 
     Command commit(String directory) {
         var records = Base64.getEncoder().encodeToString(records());
-        return new Command(
-                Script.COMMIT_LOG,
-                List.of(
+        return Command.of(
+                        Script.COMMIT_LOG,
                         directory,
                         HexFormat.of().toHexDigits(file.number()),
                         Long.toString(position.offset()),
                         position.found(),
-                        Fingerprint.sha256(records)),
-                new Command.Text(records),
-                Optional.empty());
+                        Fingerprint.sha256(records))
+                .withInput(new Command.Text(records));
     }
 
     private byte[] records() {
@@ -64,9 +61,9 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     private static int append(ByteArrayOutputStream records, long type, byte[] data, int before) {
         var checksum = ResumableCrc32c.update(before, ByteBuffer.wrap(data));
         var record = new ByteArrayOutputStream();
-        number(record, 1, type);
-        number(record, 2, Integer.toUnsignedLong(checksum));
-        bytes(record, 3, data);
+        ProtoFields.writeNumber(record, 1, type);
+        ProtoFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));
+        ProtoFields.writeBytes(record, 3, data);
         records.writeBytes(framed(record.toByteArray()));
         return checksum;
     }
@@ -75,11 +72,11 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     private static byte[] entry(ProtoFields fields) {
         var entry = new ByteArrayOutputStream();
         for (var field = 1; field <= 3; field++) {
-            number(entry, field, fields.number(field));
+            ProtoFields.writeNumber(entry, field, fields.number(field));
         }
         var data = new byte[fields.bytes(4).remaining()];
         fields.bytes(4).duplicate().get(data);
-        bytes(entry, 4, data);
+        ProtoFields.writeBytes(entry, 4, data);
         return entry.toByteArray();
     }
 
@@ -87,10 +84,10 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     private byte[] state() {
         var state = new ByteArrayOutputStream();
         // A crash may have happened between writing a new term's entries and writing its state.
-        number(state, 1, Math.max(log.seenTerm(), log.term()));
-        number(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
+        ProtoFields.writeNumber(state, 1, Math.max(log.seenTerm(), log.term()));
+        ProtoFields.writeNumber(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
         var last = rewritten.isEmpty() ? log.index() : rewritten.getLast().number(3);
-        number(state, 3, Math.max(last, log.commit()));
+        ProtoFields.writeNumber(state, 3, Math.max(last, log.commit()));
         return state.toByteArray();
     }
 
@@ -102,24 +99,5 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
                 .putLong(record.length | (padding == 0 ? 0 : (0x80L | padding) << 56))
                 .put(record)
                 .array();
-    }
-
-    private static void number(ByteArrayOutputStream message, int field, long value) {
-        message.write(field << 3);
-        varint(message, value);
-    }
-
-    private static void bytes(ByteArrayOutputStream message, int field, byte[] value) {
-        message.write(field << 3 | 2);
-        varint(message, value.length);
-        message.writeBytes(value);
-    }
-
-    private static void varint(ByteArrayOutputStream message, long value) {
-        var rest = value;
-        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-            message.write((int) (rest & 0x7f) | 0x80);
-        }
-        message.write((int) rest);
     }
 }

@@ -26,7 +26,7 @@ final class Fixtures {
     }
 
     static String text(String name) {
-        try (var stream = Fixtures.class.getResourceAsStream(name)) {
+        try (var stream = Fixtures.class.getResourceAsStream("/dev/quorate/host/" + name)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -63,7 +63,8 @@ final class IntruderTest {
                 Script.RECEIVE_SNAPSHOT,
                 List.of(data.toString(), "restore.db", Fingerprint.sha256(text)),
                 new Command.Text(text),
-                Optional.empty());
+                Optional.empty(),
+                "");
         var ran = ScriptResult.of(command, Await.DEADLINE);
         assertThat(ran.status()).as(ran.err()).isZero();
         assertThat(data.resolve("restore.db")).hasContent(text);

@@ -293,7 +293,8 @@ final class SnapshotSendingTest {
                 Script.RECEIVE_SNAPSHOT,
                 List.of(data.toString(), "restore.db", sha256),
                 new Command.Contents(snapshot),
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 
     /// Writes a random snapshot of this many bytes and returns its checksum.

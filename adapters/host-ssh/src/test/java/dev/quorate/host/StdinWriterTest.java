@@ -77,6 +77,6 @@ final class StdinWriterTest {
 
     private static Command endless() {
         return new Command(
-                Script.RECEIVE_SNAPSHOT, List.of(), new Command.Contents(Path.of("/dev/zero")), Optional.empty());
+                Script.RECEIVE_SNAPSHOT, List.of(), new Command.Contents(Path.of("/dev/zero")), Optional.empty(), "");
     }
 }

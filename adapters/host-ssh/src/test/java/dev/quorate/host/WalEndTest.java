@@ -168,7 +168,8 @@ final class WalEndTest {
         var file = new WalFile(0, bytes.length);
         for (var length : new int[] {0, 5, 100, 300, bytes.length - 1}) {
             var cut = new ByteArrayInputStream(bytes, 0, length);
-            assertThatThrownBy(() -> WalEnd.read(cut, List.of(file))).isInstanceOf(EOFException.class);
+            assertThatThrownBy(() -> WalEnd.read(cut, List.of(file), _ -> {}, _ -> {}))
+                    .isInstanceOf(EOFException.class);
         }
     }
 
@@ -207,6 +208,6 @@ final class WalEndTest {
             files.add(new WalFile(firstNumber + files.size(), content.length));
             all.writeBytes(content);
         }
-        return WalEnd.read(new ByteArrayInputStream(all.toByteArray()), files);
+        return WalEnd.read(new ByteArrayInputStream(all.toByteArray()), files, _ -> {}, _ -> {});
     }
 }

@@ -120,7 +120,8 @@ final class WriteSettingsTest {
                 Script.WRITE_SETTINGS,
                 List.of(file.toString(), sha256, owner),
                 new Command.Text(content),
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 
     private List<String> names() throws IOException {

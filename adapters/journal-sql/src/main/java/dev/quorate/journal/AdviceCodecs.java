@@ -81,7 +81,7 @@ final class AdviceCodecs {
                 : new Remarks(all);
     }
 
-    private interface Reader<T> {
+    interface Reader<T> {
         T read(JsonParser json, DeserializationContext context) throws IOException;
     }
 
@@ -91,7 +91,7 @@ final class AdviceCodecs {
                 : ofObject.apply(context.readValue(json, stored));
     }
 
-    private static <T> void add(SimpleModule module, Class<T> type, Function<T, Object> stored, Reader<T> reader) {
+    static <T> void add(SimpleModule module, Class<T> type, Function<T, Object> stored, Reader<T> reader) {
         module.addSerializer(type, new JsonSerializer<T>() {
             @Override
             public void serialize(T value, JsonGenerator json, SerializerProvider context) throws IOException {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.JdbiException;
 
-/// A whole copy of a journal at one moment, whichever database holds it: a file of SQLite, with the signing key in
+/// A whole copy of a store at one moment, whichever database holds it: a file of SQLite, with the signing key in
 /// `FILE.key`. Every refusal is a JournalException with sentences for a person.
 public record Backup(Path file) {
     private static final byte[] HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
@@ -37,7 +37,7 @@ public record Backup(Path file) {
         }
     }
 
-    /// Returns the key beside a journal's file, or empty if there is none. Throws if we may not read it.
+    /// Returns the key beside a store's file, or empty if there is none. Throws if we may not read it.
     public static Optional<String> keyOf(Path journal) {
         try {
             var key = KeyFile.find(journal);

@@ -3,6 +3,7 @@ package dev.quorate.journal;
 import com.fasterxml.jackson.annotation.JacksonInject;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.InjectableValues;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +36,23 @@ final class CoreShapes extends NopAnnotationIntrospector {
 
     static final String KIND = "kind";
 
-    static final String NO_ITEMS = "no items";
-    static final String NO_RUN = "no run";
-    static final String NO_ORIGIN = "no origin";
-    static final String NO_DIRECTORY = "no directory";
-    static final String NO_STATE = "no state";
-    static final String NO_ACCOUNT = "no account";
-    static final String NO_TURN = "no turn";
-
     private static final Set<Class<?>> ORDERS = Set.of(
             RunEvent.StopAsked.class, RunEvent.Resumed.class, RunEvent.RetryAsked.class, RunEvent.AbortAsked.class);
+
+    private record FieldDefault(String name, Object value, Predicate<AnnotatedMember> appliesTo) {}
+
+    private static final List<FieldDefault> DEFAULTS = List.of(
+            new FieldDefault("places", List.of(), CoreShapes::isPlaces),
+            new FieldDefault("findings", List.of(), part -> isComponent(part, Notice.Refused.class, 2)),
+            new FieldDefault("origin", Origin.UNKNOWN, part -> part.getRawType() == Origin.class),
+            new FieldDefault("state", Card.Now.UNKNOWN, part -> part.getRawType() == Card.Now.class),
+            new FieldDefault(
+                    "turn",
+                    Cure.Turn.NEXT,
+                    part -> part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class),
+            new FieldDefault("WAL directory", "", part -> isComponent(part, HostFocus.class, 3)),
+            new FieldDefault("account", "", part -> ORDERS.stream().anyMatch(type -> isComponent(part, type, 1))),
+            new FieldDefault("run", "", part -> isComponent(part, Notice.Broken.class, 0)));
 
     /// Turns RemoveDropIn into `remove-drop-in`.
     static String kind(Class<?> shape) {
@@ -81,28 +90,21 @@ final class CoreShapes extends NopAnnotationIntrospector {
     /// Supplies defaults for fields that older versions did not write, since a past run's record is never rewritten.
     /// Single-chat proposals lack `mirrors`: a missing list of places is empty, and an empty one is omitted. Older
     /// outbox entries may still be waiting during an upgrade: a fault lacks its run there, and a refusal its
-    /// findings. Older asks and orders hold only the person's name, and older cures have no turn.
+    /// findings. Older requests hold only the person's name, and older cures have no turn.
     @Override
     public JacksonInject.@Nullable Value findInjectableValue(AnnotatedMember part) {
-        if (isPlaces(part) || isFindingsOfRefusal(part)) {
-            return JacksonInject.Value.construct(NO_ITEMS, true, false);
-        }
-        if (part.getRawType() == Origin.class) {
-            return JacksonInject.Value.construct(NO_ORIGIN, true, false);
-        }
-        if (part.getRawType() == Card.Now.class) {
-            return JacksonInject.Value.construct(NO_STATE, true, false);
-        }
-        if (part instanceof AnnotatedParameter && part.getRawType() == Cure.Turn.class) {
-            return JacksonInject.Value.construct(NO_TURN, true, false);
-        }
-        if (isWalDirectory(part)) {
-            return JacksonInject.Value.construct(NO_DIRECTORY, true, false);
-        }
-        if (isAccountOfOrder(part)) {
-            return JacksonInject.Value.construct(NO_ACCOUNT, true, false);
-        }
-        return isRunOfFault(part) ? JacksonInject.Value.construct(NO_RUN, true, false) : null;
+        return DEFAULTS.stream()
+                .filter(fallback -> fallback.appliesTo().test(part))
+                .findFirst()
+                .map(fallback -> JacksonInject.Value.construct(fallback.name(), true, false))
+                .orElse(null);
+    }
+
+    /// Returns the values that `findInjectableValue` refers to.
+    static InjectableValues defaultValues() {
+        var values = new InjectableValues.Std();
+        DEFAULTS.forEach(fallback -> values.addValue(fallback.name(), fallback.value()));
+        return values;
     }
 
     @Override
@@ -112,28 +114,10 @@ final class CoreShapes extends NopAnnotationIntrospector {
                 : JsonInclude.Value.empty();
     }
 
-    private static boolean isWalDirectory(AnnotatedMember part) {
-        return part.getDeclaringClass() == HostFocus.class
+    private static boolean isComponent(AnnotatedMember part, Class<?> record, int index) {
+        return part.getDeclaringClass() == record
                 && part instanceof AnnotatedParameter parameter
-                && parameter.getIndex() == 3;
-    }
-
-    private static boolean isFindingsOfRefusal(AnnotatedMember part) {
-        return part.getDeclaringClass() == Notice.Refused.class
-                && part instanceof AnnotatedParameter parameter
-                && parameter.getIndex() == 2;
-    }
-
-    private static boolean isRunOfFault(AnnotatedMember part) {
-        return part.getDeclaringClass() == Notice.Broken.class
-                && part instanceof AnnotatedParameter parameter
-                && parameter.getIndex() == 0;
-    }
-
-    private static boolean isAccountOfOrder(AnnotatedMember part) {
-        return ORDERS.contains(part.getDeclaringClass())
-                && part instanceof AnnotatedParameter parameter
-                && parameter.getIndex() == 1;
+                && parameter.getIndex() == index;
     }
 
     private static boolean isPlaces(Annotated part) {

@@ -94,20 +94,21 @@ final class DeliveryTable {
     }
 
     private static boolean to(Handle transaction, Incoming incoming, String stage) {
-        return transaction
-                        .createUpdate("update delivery set stage = :stage where chat = :chat and id = :id")
-                        .bind("stage", stage)
-                        .bind("chat", incoming.place().chat())
-                        .bind("id", incoming.delivery().orElseThrow())
-                        .execute()
+        return transaction.execute(
+                        "update delivery set stage = ? where chat = ? and id = ?",
+                        stage,
+                        incoming.place().chat(),
+                        incoming.delivery().orElseThrow())
                 == 1;
     }
 
     List<Incoming> kept() {
-        return rows("select * from delivery where stage = 'kept' order by number").stream()
-                .filter(this::counts)
-                .map(DeliveryRow::incoming)
-                .toList();
+        return database.withHandle(
+                handle -> handle.select("select * from delivery where stage = 'kept' order by number")
+                        .map((row, _) -> DeliveryRow.of(row))
+                        .filter(this::counts)
+                        .map(DeliveryRow::incoming)
+                        .list());
     }
 
     List<Left> left(Instant now) {
@@ -158,11 +159,8 @@ final class DeliveryTable {
     List<String> forged() {
         var told = new ArrayList<String>();
         forged.forEach((number, row) -> {
-            database.useHandle(handle -> handle.createUpdate(
-                            "update delivery set stage = 'forged' where number = :number and mac = :mac")
-                    .bind("number", number)
-                    .bind("mac", row.mac())
-                    .execute());
+            database.useHandle(handle -> handle.execute(
+                    "update delivery set stage = 'forged' where number = ? and mac = ?", number, row.mac()));
             forged.remove(number);
             told.add("The delivery " + Escaped.line(row.id()) + ", which claims that "
                     + Escaped.line(row.accountChat())
@@ -182,22 +180,13 @@ final class DeliveryTable {
                 .createQuery("select * from delivery")
                 .map((row, _) -> DeliveryRow.of(row))
                 .list()
-                .forEach(row -> transaction
-                        .createUpdate("update delivery set mac = :mac where number = :number")
-                        .bind("mac", row.signature(signatures))
-                        .bind("number", row.number())
-                        .execute()));
-    }
-
-    private List<DeliveryRow> rows(String query) {
-        return database.withHandle(handle ->
-                handle.createQuery(query).map((row, _) -> DeliveryRow.of(row)).list());
+                .forEach(row -> transaction.execute(
+                        "update delivery set mac = ? where number = ?", row.signature(signatures), row.number())));
     }
 
     private static void forget(Handle transaction, Instant now) {
-        transaction
-                .createUpdate("delete from delivery where kept_millis < :before")
-                .bind("before", now.minus(Inbox.REMEMBERED).toEpochMilli())
-                .execute();
+        transaction.execute(
+                "delete from delivery where kept_millis < ?",
+                now.minus(Inbox.REMEMBERED).toEpochMilli());
     }
 }

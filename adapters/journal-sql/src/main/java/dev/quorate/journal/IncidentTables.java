@@ -5,22 +5,17 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jdbi.v3.core.Jdbi;
 
 /// The incidents. They share the tables of the runs, so one chain of hashes, the backups and `verify` cover both. Only
 /// the id tells them apart, because the hashes cover it.
 final class IncidentTables implements IncidentJournal {
-    /// A condition on the table `run`, as `r`.
-    static final String IS_INCIDENT = "r.id like '" + IncidentId.PREFIX + "%'";
-
     /// Stands before the cluster's name. An older release then finds no incident among a cluster's runs, and it takes
     /// one that ends with `closed` for a run that is over. So it can still use the store.
     private static final String CLUSTER = "incident/";
@@ -28,15 +23,12 @@ final class IncidentTables implements IncidentJournal {
     private final StrictJson<IncidentEvent> json = new StrictJson<>(IncidentEvent.class, "the event");
     private final Jdbi database;
     private final RunTables rows;
-    private final DatabaseAccess guard;
-    private final Consumer<Checkpoint> onWritten;
+    private final SqlJournal record;
 
-    /// `onWritten` gets the record's end after each event.
-    IncidentTables(Jdbi database, RunTables rows, DatabaseAccess guard, Consumer<Checkpoint> onWritten) {
-        this.onWritten = onWritten;
+    IncidentTables(Jdbi database, RunTables rows, SqlJournal record) {
         this.database = database;
         this.rows = rows;
-        this.guard = guard;
+        this.record = record;
     }
 
     @Override
@@ -47,7 +39,7 @@ final class IncidentTables implements IncidentJournal {
             throw new JournalException(where + " cannot be written: an incident begins with its only opening");
         }
         var body = json.write(where, entry.event());
-        var end = guard.written(() -> database.inTransaction(transaction -> {
+        var end = record.write(() -> database.inTransaction(transaction -> {
             RunTables.refuseUnlessNext(transaction, id, entry.sequence());
             if (entry.event() instanceof IncidentEvent.Opened opened) {
                 RunTables.insertRun(transaction, id, CLUSTER + opened.cluster(), new Place("", ""), "");
@@ -55,13 +47,13 @@ final class IncidentTables implements IncidentJournal {
             return rows.insertSealed(
                     transaction, id, entry.sequence(), entry.at(), entry.event().getClass(), body);
         }));
-        onWritten.accept(end);
+        record.advanceBookmark(end);
     }
 
     @Override
     public List<IncidentEntry> entries(IncidentId incident) {
         var id = new RunId(incident.value());
-        return guard.asked(() -> {
+        return record.query(() -> {
             var stored = rows.stored(id);
             var entries = new ArrayList<IncidentEntry>();
             for (var row : stored) {
@@ -85,18 +77,18 @@ final class IncidentTables implements IncidentJournal {
 
     @Override
     public List<IncidentId> all() {
-        return guard.asked(() -> query("order by r.number desc", Map.of()));
+        return record.query(() -> query("order by r.number desc", Map.of()));
     }
 
     @Override
     public List<IncidentId> of(String cluster) {
-        return guard.asked(
+        return record.query(
                 () -> query("and r.cluster = :cluster order by r.number desc", Map.of("cluster", CLUSTER + cluster)));
     }
 
     @Override
     public List<IncidentId> withPlan(RunId run) {
-        return guard.asked(() ->
+        return record.query(() ->
                 query("""
                     and r.cluster = (select :prefix || cluster from run where id = :run) and exists (
                         select 1 from run_event e where e.run_id = r.id and e.kind = 'plan-asked' and e.body like :quoted)
@@ -107,7 +99,7 @@ final class IncidentTables implements IncidentJournal {
     /// Times are compared as text, which is right to the second.
     @Override
     public List<IncidentId> activeSince(Instant time) {
-        return guard.asked(() -> query("""
+        return record.query(() -> query("""
             and exists (select 1 from run_event e where e.run_id = r.id and (e.kind <> 'closed' or e.at > :time)
                 and e.sequence = (select max(sequence) from run_event where run_id = r.id))
             order by r.number\
@@ -116,7 +108,7 @@ final class IncidentTables implements IncidentJournal {
 
     private List<IncidentId> query(String rest, Map<String, String> values) {
         return database.withHandle(
-                handle -> handle.createQuery("select r.id from run r where " + IS_INCIDENT + " " + rest)
+                handle -> handle.createQuery("select r.id from run r where " + RunTables.IS_INCIDENT + " " + rest)
                         .bindMap(values)
                         .mapTo(String.class)
                         .map(IncidentId::new)

@@ -12,8 +12,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// The key of a file-based journal, generated automatically in a file next to it. The file gets its final name once
-/// the whole journal is signed. While no file has that name, the journal is trusted as it is.
+/// The key of a file-based store, generated automatically in a file next to it. The file gets its final name once
+/// the whole store is signed. While no file has that name, the store is trusted as it is.
 record KeyFile(Path file, String secret, boolean isSigned) implements SignedMarker {
     private static final int BYTES = 32;
 
@@ -29,13 +29,13 @@ record KeyFile(Path file, String secret, boolean isSigned) implements SignedMark
         return made;
     }
 
-    /// Returns the key if it is readable. A user who only reads the journal may lack that permission.
+    /// Returns the key if it is readable. A user who only reads the store may lack that permission.
     static Optional<String> find(Path journal) throws IOException {
         var file = at(journal);
         return Files.isReadable(file) ? Optional.of(read(file)) : Optional.empty();
     }
 
-    /// Returns the key's path next to the real journal file, resolving symbolic links.
+    /// Returns the key's path next to the real store file, resolving symbolic links.
     static Path at(Path journal) throws IOException {
         var real = journal.toRealPath();
         return real.resolveSibling(real.getFileName() + ".key");

@@ -5,10 +5,10 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/// A row that says something about the past of the whole database, and when that was. It is not signed, because no rule
-/// depends on it: a forger can only make open runs end, or silence a warning.
+/// A row that marks the whole store as a backup or as an accepted older copy, with a time. It is not signed, because
+/// no rule depends on it: a forger can only make open runs end, or silence a warning.
 enum Label {
-    /// This is a backup that no bot has accepted yet. By it a bot knows of a restore even on a new machine.
+    /// This is a backup that no bot has accepted yet. It tells a bot about a restore even on a new machine.
     BACKUP,
     /// A bot has dealt with this being an older copy. The other bots need not do that again.
     ACCEPTED;

@@ -5,7 +5,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /// The table `lease` and every statement on it. It holds no timestamps, because machines' clocks disagree.
-final class LeaseTable {
+record LeaseTable(Jdbi database) {
     /// - `owner`: empty when nobody leads
     /// - `trusted`: how long the owner stays leader without another heartbeat
     record Row(String owner, long epoch, long beat, Duration trusted) {
@@ -19,12 +19,6 @@ final class LeaseTable {
     record Holder(String owner, long epoch) {}
 
     private static final String ITS = "where name = 'bot' and epoch = :epoch and owner = :owner";
-
-    private final Jdbi database;
-
-    LeaseTable(Jdbi database) {
-        this.database = database;
-    }
 
     Row read() {
         return database.withHandle(handle -> handle.createQuery(

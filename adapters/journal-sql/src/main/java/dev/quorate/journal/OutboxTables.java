@@ -30,10 +30,6 @@ final class OutboxTables {
     private final Signatures signatures;
     private final StrictJson<Notice> json = new StrictJson<>(Notice.class, "the notice");
 
-    OutboxTables(Jdbi database) {
-        this(database, Signatures.none());
-    }
-
     OutboxTables(Jdbi database, Signatures signatures) {
         this.database = database;
         this.signatures = signatures;
@@ -127,9 +123,8 @@ final class OutboxTables {
 
     /// Reads no entry's body.
     Undelivered undelivered(String chat) {
-        return database.withHandle(handle -> handle.createQuery(
-                        "select count(*), min(number), min(at) from letter where chat = :chat")
-                .bind("chat", chat)
+        return database.withHandle(handle -> handle.select(
+                        "select count(*), min(number), min(at) from letter where chat = ?", chat)
                 .map((row, _) -> new Undelivered(
                         row.getLong(1),
                         row.getLong(1) == 0 ? Optional.empty() : Optional.of(time(row.getLong(2), row.getString(3)))))
@@ -182,24 +177,16 @@ final class OutboxTables {
     }
 
     private void remember(Handle transaction, String chat, String name, String word) {
-        transaction
-                .createUpdate("""
-                    insert into memo (chat, name, word, mac) values (:chat, :name, :word, :mac)
-                    on conflict (chat, name) do update set word = excluded.word, mac = excluded.mac\
-                    """)
-                .bind("chat", chat)
-                .bind("name", name)
-                .bind("word", word)
-                .bind("mac", signatures.of("memo", chat, name, word))
-                .execute();
+        transaction.execute("""
+            insert into memo (chat, name, word, mac) values (?, ?, ?, ?)
+            on conflict (chat, name) do update set word = excluded.word, mac = excluded.mac\
+            """, chat, name, word, signatures.of("memo", chat, name, word));
     }
 
     /// Ignores a metadata value that no bot wrote.
     Optional<String> metadata(String chat, String name) {
         return database.withHandle(
-                handle -> handle.createQuery("select word, mac from memo where chat = :chat and name = :name")
-                        .bind("chat", chat)
-                        .bind("name", name)
+                handle -> handle.select("select word, mac from memo where chat = ? and name = ?", chat, name)
                         .map((row, _) -> new MetadataRow(row.getString("word"), row.getString("mac")))
                         .findOne()
                         .filter(stored -> signatures.fits(stored.mac(), "memo", chat, name, stored.word()))

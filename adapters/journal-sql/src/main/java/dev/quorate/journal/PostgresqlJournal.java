@@ -9,29 +9,23 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/// The journal in a PostgreSQL database that several bots share. The leader writes, and checks its epoch in the
+/// The audit record in a PostgreSQL database that several bots share. The leader writes, and checks its epoch in the
 /// transaction of each write. A leader that gets no answer to a query or write gives up leadership, because the
-/// outcome is unknown. The next leader then looks.
+/// outcome is unknown. The next leader then observes the cluster.
 public final class PostgresqlJournal extends SqlJournal {
     private final PostgresqlAddress address;
     private final HikariDataSource pool;
-    private final Jdbi database;
     private final Optional<Lease> lease;
-    private final RecordTables tables;
 
     PostgresqlJournal(PostgresqlAddress address, HikariDataSource pool, Signatures signatures, Optional<Lease> lease) {
+        super(NoZeros.in(Jdbi.create(pool)), signatures);
         this.address = address;
         this.pool = pool;
         this.lease = lease;
-        this.database = NoZeros.in(Jdbi.create(pool));
-        this.tables = new RecordTables(database, signatures, accessGuard());
     }
 
-    /// Opens the journal read-only, so `append` is refused. Serves records of past runs, even while bots write.
-    public static PostgresqlJournal openForReading(PostgresqlAddress address, String password) {
-        return openForReading(address, password, Optional.empty());
-    }
-
+    /// Opens the store read-only, so `append` is refused. Serves records of past runs, even while bots write.
+    ///
     /// - `secret`: the bots' signing key; without it, signatures cannot be verified
     public static PostgresqlJournal openForReading(
             PostgresqlAddress address, String password, Optional<String> secret) {
@@ -52,12 +46,12 @@ public final class PostgresqlJournal extends SqlJournal {
     }
 
     void sign(SignedMarker marker) {
-        tables.sign(address.toString(), marker, lease()::renew);
+        sign(address.toString(), marker, lease()::renew);
     }
 
     /// The lease by which this bot leads.
     public Lease lease() {
-        return lease.orElseThrow(() -> onlyReading());
+        return lease.orElseThrow(() -> new JournalException("the journal " + address + " was opened for reading only"));
     }
 
     /// Releases the lease, so that another bot can lead immediately. Call it only when nothing is in progress.
@@ -78,53 +72,42 @@ public final class PostgresqlJournal extends SqlJournal {
     }
 
     @Override
-    RecordTables tables() {
-        return tables;
+    <T> T queryQuietly(Supplier<T> query) {
+        refuseIfClosed();
+        return PostgresqlFault.told(address, query);
     }
 
-    private DatabaseAccess accessGuard() {
-        return new DatabaseAccess() {
-            @Override
-            public <T> T queryQuietly(Supplier<T> question) {
-                refuseIfClosed();
-                return PostgresqlFault.told(address, question);
-            }
+    @Override
+    <T> T query(Supplier<T> query) {
+        refuseIfClosed();
+        try {
+            return query.get();
+        } catch (RuntimeException e) {
+            throw failed(e);
+        }
+    }
 
-            @Override
-            public <T> T asked(Supplier<T> question) {
-                refuseIfClosed();
-                try {
-                    return question.get();
-                } catch (RuntimeException e) {
-                    throw failed(e);
-                }
-            }
+    @Override
+    boolean isWritable() {
+        return lease.filter(Lease::isHeld).isPresent();
+    }
 
-            @Override
-            public boolean isOpen() {
-                return lease.filter(Lease::isHeld).isPresent();
+    @Override
+    <T> T write(Supplier<T> change) {
+        var held = lease();
+        held.refuseIfLost(address);
+        return query(() -> database.inTransaction(transaction -> {
+            if (!LeaseTable.isHeld(transaction, held.holder())) {
+                held.lose("another bot leads");
+                throw held.refused(address);
             }
-
-            @Override
-            public <T> T written(Supplier<T> change) {
-                var held = lease.orElseThrow(() -> onlyReading());
-                held.refuseIfLost(address);
-                return asked(() -> database.inTransaction(transaction -> {
-                    if (!LeaseTable.isHeld(transaction, held.holder())) {
-                        held.lose("another bot leads");
-                        throw held.refused(address);
-                    }
-                    // A proxy or the pool can hide a failover to a lagging replica. The next turn deals with it.
-                    if (bookmarked()
-                            .filter(last -> !SealTable.has(transaction, last))
-                            .isPresent()) {
-                        held.lose("the database has lost events that this bot wrote");
-                        throw held.refused(address);
-                    }
-                    return change.get();
-                }));
+            // A proxy or the pool can hide a failover to a lagging replica. The next leader deals with it.
+            if (bookmarked().filter(last -> !SealTable.has(transaction, last)).isPresent()) {
+                held.lose("the database has lost events that this bot wrote");
+                throw held.refused(address);
             }
-        };
+            return change.get();
+        }));
     }
 
     private void refuseIfClosed() {
@@ -141,10 +124,6 @@ public final class PostgresqlJournal extends SqlJournal {
             Optional.ofNullable(pool.getHikariPoolMXBean()).ifPresent(HikariPoolMXBean::softEvictConnections);
         }
         return told;
-    }
-
-    private JournalException onlyReading() {
-        return new JournalException("the journal " + address + " was opened for reading only");
     }
 
     /// Gives up leadership. Unless `giveBack` was called first, the next bot waits until the lease expires.

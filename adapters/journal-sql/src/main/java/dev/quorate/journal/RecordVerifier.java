@@ -10,21 +10,7 @@ import java.util.concurrent.Future;
 
 /// Verifies the whole record once, page by page. Reading and hashing each take half the time, so the next page is read
 /// while the current one is hashed. Speed matters, because everybody waits for this at the bot's start.
-final class RecordVerifier {
-    private final SealTable seals;
-    private final Signatures signatures;
-    private final Optional<Checkpoint> witness;
-
-    RecordVerifier(SealTable seals, Optional<Checkpoint> witness) {
-        this(seals, Signatures.none(), witness);
-    }
-
-    RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoint> witness) {
-        this.seals = seals;
-        this.signatures = signatures;
-        this.witness = witness;
-    }
-
+record RecordVerifier(SealTable seals, Signatures signatures, Optional<Checkpoint> witness) {
     Verification run() {
         var end = Checkpoint.EMPTY;
         try (var ahead = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.JdbiException;
 
-/// Puts a backup in the place of a journal that no bot uses. It verifies the backup first, and deletes nothing.
+/// Puts a backup in the place of a store that no bot uses. It verifies the backup first, and deletes nothing.
 public record Restore(Backup backup) {
     /// A WAL that stayed behind would be applied to the restored file, and damage it.
     private static final List<String> ENDINGS = List.of("", "-wal", "-shm", "-journal", ".key");
 
-    /// Returns the folder that the former journal was moved to, if there was one.
+    /// Returns the folder that the former store was moved to, if there was one.
     public Optional<Path> into(Path journal) {
         try {
             StateFiles.makeDirectory(StateFiles.directory(journal));

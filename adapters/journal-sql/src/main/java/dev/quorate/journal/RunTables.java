@@ -1,6 +1,7 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.IncidentId;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Checkpoint;
@@ -18,8 +19,10 @@ import org.jdbi.v3.core.Jdbi;
 /// The tables `run` and `run_event` and every statement on them, in the SQL that SQLite and PostgreSQL share. Database
 /// exceptions pass through unchanged; the class that opened the database interprets them.
 final class RunTables {
-    /// A condition on the table `run`, as `r`.
-    static final String IS_RUN = "not " + IncidentTables.IS_INCIDENT;
+    /// Conditions on the table `run`, as `r`.
+    static final String IS_INCIDENT = "r.id like '" + IncidentId.PREFIX + "%'";
+
+    static final String IS_RUN = "not " + IS_INCIDENT;
 
     private final Jdbi database;
     private final OutboxTables outboxEntries;
@@ -27,10 +30,6 @@ final class RunTables {
     private final Signatures signatures;
     private final LongSupplier lastDelivery;
     private final EventCodec codec = new EventCodec();
-
-    RunTables(Jdbi database, OutboxTables outboxEntries) {
-        this(database, outboxEntries, Signatures.none(), () -> 0);
-    }
 
     /// - `lastDelivery`: supplies the number of the latest started delivery
     RunTables(Jdbi database, OutboxTables outboxEntries, Signatures signatures, LongSupplier lastDelivery) {
@@ -47,7 +46,9 @@ final class RunTables {
         database.useTransaction(transaction -> {
             refuseUnlessNext(transaction, entry.run(), entry.sequence());
             if (entry.event() instanceof RunEvent.Proposed(var request, var place, _)) {
-                refuseUnlessFirst(entry);
+                if (entry.sequence() != 1) {
+                    throw refused(entry, "a run is proposed once");
+                }
                 var plan = request.plan();
                 insertRun(
                         transaction,
@@ -75,20 +76,12 @@ final class RunTables {
 
     static void refuseUnlessNext(Handle transaction, RunId run, long sequence) {
         var last = transaction
-                .createQuery("select coalesce(max(sequence), 0) from run_event where run_id = :run")
-                .bind("run", run.value())
+                .select("select coalesce(max(sequence), 0) from run_event where run_id = ?", run.value())
                 .mapTo(Long.class)
                 .one();
         if (last != sequence - 1) {
-            throw new JournalException(EventCodec.where(run, sequence) + " should follow "
-                    + (sequence - 1) + ", but the last one written is " + last
-                    + ": another bot is executing this run");
-        }
-    }
-
-    private static void refuseUnlessFirst(Entry entry) {
-        if (entry.sequence() != 1) {
-            throw refused(entry, "a run is proposed once");
+            throw new JournalException(EventCodec.where(run, sequence) + " should follow " + (sequence - 1)
+                    + ", but the last one written is " + last + ": another bot is executing this run");
         }
     }
 
@@ -113,17 +106,13 @@ final class RunTables {
 
     Checkpoint insertSealed(Handle transaction, RunId run, long sequence, Instant at, Class<?> event, String body) {
         var kind = CoreShapes.kind(event);
-        transaction
-                .createUpdate("""
-                    insert into run_event (run_id, sequence, at, kind, body)
-                    values (:run, :sequence, :at, :kind, :body)\
-                    """)
-                .bind("run", run.value())
-                .bind("sequence", sequence)
-                .bind("at", at.toString())
-                .bind("kind", kind)
-                .bind("body", body)
-                .execute();
+        transaction.execute(
+                "insert into run_event (run_id, sequence, at, kind, body) values (?, ?, ?, ?, ?)",
+                run.value(),
+                sequence,
+                at.toString(),
+                kind,
+                body);
         return seals.seal(transaction, run.value(), sequence, at.toString(), kind, body, lastDelivery.getAsLong());
     }
 
@@ -173,22 +162,11 @@ final class RunTables {
     }
 
     List<RunId> runs(ClusterName cluster) {
-        return database.withHandle(handle -> handle.createQuery(
-                        "select id from run r where cluster = :cluster and " + IS_RUN + " order by number desc")
-                .bind("cluster", cluster.value())
-                .mapTo(String.class)
-                .map(RunId::new)
-                .list());
+        return ids("select id from run r where cluster = ? and " + IS_RUN + " order by number desc", cluster.value());
     }
 
     List<RunId> planned(String digest) {
-        return database.withHandle(handle -> handle.createQuery(
-                        "select id from run where substr(digest, 1, :length) = :digest order by number desc")
-                .bind("length", digest.length())
-                .bind("digest", digest)
-                .mapTo(String.class)
-                .map(RunId::new)
-                .list());
+        return ids("select id from run where substr(digest, 1, ?) = ? order by number desc", digest.length(), digest);
     }
 
     List<RunId> open() {
@@ -199,9 +177,11 @@ final class RunTables {
             """.formatted(IS_RUN));
     }
 
-    private List<RunId> ids(String query) {
-        return database.withHandle(handle ->
-                handle.createQuery(query).mapTo(String.class).map(RunId::new).list());
+    private List<RunId> ids(String query, Object... arguments) {
+        return database.withHandle(handle -> handle.select(query, arguments)
+                .mapTo(String.class)
+                .map(RunId::new)
+                .list());
     }
 
     List<RunHeading> headings() {

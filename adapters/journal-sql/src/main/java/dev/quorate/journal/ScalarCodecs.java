@@ -1,12 +1,6 @@
 package dev.quorate.journal;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
@@ -14,7 +8,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Target;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
@@ -39,42 +32,15 @@ final class ScalarCodecs {
 
     private static <T> void add(
             SimpleModule module, Class<T> type, Function<T, String> write, Function<String, T> read) {
-        module.addSerializer(type, new Writer<>(write));
-        module.addDeserializer(type, new Reader<>(type, read));
-    }
-
-    private static final class Writer<T> extends JsonSerializer<T> {
-        private final Function<T, String> word;
-
-        Writer(Function<T, String> word) {
-            this.word = word;
-        }
-
-        @Override
-        public void serialize(T value, JsonGenerator json, SerializerProvider context) throws IOException {
-            json.writeString(word.apply(value));
-        }
-    }
-
-    private static final class Reader<T> extends JsonDeserializer<T> {
-        private final Class<T> type;
-        private final Function<String, T> value;
-
-        Reader(Class<T> type, Function<String, T> value) {
-            this.type = type;
-            this.value = value;
-        }
-
-        @Override
-        public T deserialize(JsonParser json, DeserializationContext context) throws IOException {
+        AdviceCodecs.add(module, type, write::apply, (json, context) -> {
             if (!json.hasToken(JsonToken.VALUE_STRING)) {
                 return type.cast(context.handleUnexpectedToken(type, json));
             }
             try {
-                return value.apply(json.getText());
+                return read.apply(json.getText());
             } catch (RuntimeException e) {
                 throw context.weirdStringException(json.getText(), type, "does not read back");
             }
-        }
+        });
     }
 }

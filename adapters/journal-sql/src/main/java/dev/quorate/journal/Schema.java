@@ -27,7 +27,7 @@ final class Schema {
     private final String tables;
     private final Flyway flyway;
 
-    /// - `journal`: its name in messages
+    /// - `store`: its name in messages
     /// - `dialect`: the folder of the migrations that only this database gets
     /// - `tables`: a query for the names of all tables
     private Schema(String journal, DataSource source, String dialect, String tables) {
@@ -63,7 +63,7 @@ final class Schema {
         }
     }
 
-    /// Checks the schema for reading, without migrating. A journal that is not signed yet can be read as it is.
+    /// Checks the schema for reading, without migrating. A store that is not signed yet can be read as it is.
     /// Returns whether it is current.
     boolean check() throws SQLException {
         refuseForeign();

@@ -13,23 +13,11 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 
 /// The table `seal` and every statement on it, in the SQL that SQLite and PostgreSQL share.
-final class SealTable {
+record SealTable(Jdbi database, Signatures signatures) {
     /// Appended to the description of an event.
     static final String FORGED = " was not written by a bot: its signature does not fit";
 
     private static final int PAGE = 1_000;
-
-    private final Jdbi database;
-    private final Signatures signatures;
-
-    SealTable(Jdbi database) {
-        this(database, Signatures.none());
-    }
-
-    SealTable(Jdbi database, Signatures signatures) {
-        this.database = database;
-        this.signatures = signatures;
-    }
 
     /// Seals an event in the transaction that wrote it. Refuses to write after an event that no bot wrote, because
     /// that would vouch for it.
@@ -44,24 +32,21 @@ final class SealTable {
         var position = last.position() + 1;
         var head = SealedEvent.head(position, last.head(), run, sequence, at, kind, body);
         var latest = Math.max(lastDelivery, last.lastDelivery());
-        transaction
-                .createUpdate("insert into seal (position, run_id, sequence, head, heard, mac) values (:position, :run,"
-                        + " :sequence, :head, :heard, :mac)")
-                .bind("position", position)
-                .bind("run", run)
-                .bind("sequence", sequence)
-                .bind("head", head)
-                .bind("heard", latest)
-                .bind("mac", Seal.signature(signatures, position, head, latest))
-                .execute();
+        transaction.execute(
+                "insert into seal (position, run_id, sequence, head, heard, mac) values (?, ?, ?, ?, ?, ?)",
+                position,
+                run,
+                sequence,
+                head,
+                latest,
+                Seal.signature(signatures, position, head, latest));
         return new Checkpoint(position, head);
     }
 
     /// Adds the hash of this run alone to the checkpoint at which its last event was sealed.
     static Checkpoint ended(Handle transaction, String run, Checkpoint sealed) {
         var ofRun = transaction
-                .createQuery("select head from seal where run_id = :run order by position")
-                .bind("run", run)
+                .select("select head from seal where run_id = ? order by position", run)
                 .mapTo(String.class)
                 .reduce("", SealedEvent::ofRun);
         return new Checkpoint(sealed.position(), sealed.head(), ofRun);
@@ -74,8 +59,7 @@ final class SealTable {
 
     static boolean has(Handle handle, Checkpoint event) {
         return event.position() == 0
-                || handle.createQuery("select head from seal where position = :position")
-                        .bind("position", event.position())
+                || handle.select("select head from seal where position = ?", event.position())
                         .mapTo(String.class)
                         .findOne()
                         .filter(head -> head.startsWith(event.head()))
@@ -112,9 +96,7 @@ final class SealTable {
     }
 
     private static List<Seal> page(Handle handle, long position) {
-        return handle.createQuery("select * from seal where position > :position order by position limit :most")
-                .bind("position", position)
-                .bind("most", PAGE)
+        return handle.select("select * from seal where position > ? order by position limit ?", position, PAGE)
                 .map((row, _) -> Seal.of(row))
                 .list();
     }
@@ -139,8 +121,7 @@ final class SealTable {
     record Watched(long to, Optional<String> forged) {}
 
     List<SealedEvent> of(String run) {
-        return database.withHandle(handle -> handle.createQuery(SELECT + " where s.run_id = :run order by s.position")
-                .bind("run", run)
+        return database.withHandle(handle -> handle.select(SELECT + " where s.run_id = ? order by s.position", run)
                 .map((row, _) -> sealed(row))
                 .list());
     }
@@ -176,8 +157,7 @@ final class SealTable {
     }
 
     SealedEvent at(long position) {
-        return database.withHandle(handle -> handle.createQuery(SELECT + " where s.position = :position")
-                .bind("position", position)
+        return database.withHandle(handle -> handle.select(SELECT + " where s.position = ?", position)
                 .map((row, _) -> sealed(row))
                 .one());
     }
@@ -204,14 +184,11 @@ final class SealTable {
         return database.withHandle(SealTable::unsealed);
     }
 
-    private static boolean isEveryEventSealed(Handle handle) {
-        return handle.createQuery("select (select count(*) from run_event) = (select count(*) from seal)")
+    private static Optional<String> unsealed(Handle handle) {
+        var allSealed = handle.select("select (select count(*) from run_event) = (select count(*) from seal)")
                 .mapTo(Boolean.class)
                 .one();
-    }
-
-    private static Optional<String> unsealed(Handle handle) {
-        return isEveryEventSealed(handle) ? Optional.empty() : firstUnsealed(handle);
+        return allSealed ? Optional.empty() : firstUnsealed(handle);
     }
 
     private static Optional<String> firstUnsealed(Handle handle) {

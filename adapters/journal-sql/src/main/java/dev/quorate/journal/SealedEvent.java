@@ -1,7 +1,6 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.run.Checkpoint;
 
 /// An event as it is stored, with its place in the whole record and the hash over everything up to it.
 ///
@@ -28,10 +27,6 @@ public record SealedEvent(
 
     boolean isIntact() {
         return head.equals(head(position, previous, run, sequence, at, kind, body));
-    }
-
-    Checkpoint checkpoint() {
-        return new Checkpoint(position, head);
     }
 
     String where() {

@@ -8,30 +8,11 @@ import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The table `signing`: whether everything in a database is signed, and with which key. A database written by an older
-/// version or by a bot without a key is signed once, as it is.
-final class Signing {
+/// The table `signing`: whether everything in a database is signed, and with which key. A database written by an
+/// older version or by a bot without a key is signed once, as it is. `store` is the store's name in messages.
+record Signing(String journal, Jdbi database, Signatures signatures) {
     private static final Logger LOG = LoggerFactory.getLogger(Signing.class);
     private static final String MARK = "everything here is signed";
-
-    private final String journal;
-    private final Jdbi database;
-    private final Signatures signatures;
-
-    /// - `journal`: its name in messages
-    Signing(String journal, Jdbi database, Signatures signatures) {
-        this.journal = journal;
-        this.database = database;
-        this.signatures = signatures;
-    }
-
-    /// The rows to sign.
-    interface Rows {
-        /// Signs one page of the events after `position`. Returns its last position, or empty if none are left.
-        Optional<Long> signEvents(long position);
-
-        void signTheRest();
-    }
 
     /// Refuses a signed database if this bot has no key or a different one.
     void refuseOtherKey() {
@@ -49,7 +30,7 @@ final class Signing {
     }
 
     /// Signs an unsigned database, one page per write. After an interruption, signed rows are not signed again.
-    void begin(Rows rows, SignedMarker marker, Pages pages) {
+    void begin(SignedMarker marker, PageWriter pages) {
         if (!signatures.isOn()) {
             return;
         }
@@ -62,29 +43,30 @@ final class Signing {
             if (!marker.mayReplaceKey()) {
                 refuseOtherKey();
             }
-            signAll(rows, pages);
+            signAll(pages);
         }
         if (!marker.isSigned()) {
             marker.remember();
         }
     }
 
-    /// Does one write at a time.
-    interface Pages {
-        <T> T written(Supplier<T> page);
+    /// Runs the write of one page in the store. A page returns its last position, or empty if it was the last.
+    interface PageWriter {
+        Optional<Long> write(Supplier<Optional<Long>> page);
     }
 
-    private void signAll(Rows rows, Pages pages) {
+    private void signAll(PageWriter pages) {
         var events = 0L;
         for (var last = Optional.of(0L); last.isPresent(); ) {
             var from = last.get();
-            last = pages.written(() -> rows.signEvents(from));
+            last = pages.write(() -> new SealTable(database, signatures).sign(from));
             events = last.orElse(events);
         }
-        pages.written(() -> {
-            rows.signTheRest();
+        pages.write(() -> {
+            new DeliveryTable(database, signatures).signAll();
+            new OutboxTables(database, signatures).signAll();
             database.useTransaction(this::setMark);
-            return true;
+            return Optional.empty();
         });
         if (events > 0) {
             LOG.info("signed the journal {} as it stood, {} events", journal, events);

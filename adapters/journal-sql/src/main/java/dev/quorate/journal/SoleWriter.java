@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Exclusive write access to a journal, held as a lock on a file next to it, because SQLite itself admits two
+/// Exclusive write access to a store, held as a lock on a file next to it, because SQLite itself admits two
 /// processes. The kernel releases the lock however the process ends.
 final class SoleWriter implements AutoCloseable {
     /// The locks that this process holds. With POSIX locks, closing any channel to a file drops all of the process's

@@ -1,5 +1,6 @@
 package dev.quorate.journal;
 
+import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Slice;
@@ -10,8 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +28,7 @@ final class SpoolFile implements Spool.Writing {
     private final FileChannel file;
     private final Disk disk;
     private final long most;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.newDigest();
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
     private Slice slice;
     private long lookAt;
@@ -67,13 +66,7 @@ final class SpoolFile implements Spool.Writing {
     public synchronized Slice cut() {
         flush();
         var kept = isBroken ? new Slice(name, slice.begin(), slice.begin(), 0, slice.received(), "") : slice;
-        var cut = new Slice(
-                name,
-                kept.begin(),
-                kept.end(),
-                kept.lines(),
-                kept.left(),
-                HexFormat.of().formatHex(digest.digest()));
+        var cut = new Slice(name, kept.begin(), kept.end(), kept.lines(), kept.left(), Sha256.toHex(digest));
         slice = new Slice(name, cut.end(), cut.end(), 0, 0, "");
         return cut;
     }
@@ -126,14 +119,6 @@ final class SpoolFile implements Spool.Writing {
             file.close();
         } catch (IOException e) {
             LOG.error("{} was not closed", name, e);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

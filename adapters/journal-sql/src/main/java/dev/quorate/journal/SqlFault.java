@@ -12,7 +12,7 @@ import org.sqlite.NativeLibraryNotFoundException;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/// Turns an error with a journal's file into one sentence for a person, chosen by SQLite's result code. The library's
+/// Turns an error with a store's file into one sentence for a person, chosen by SQLite's result code. The library's
 /// message stays in the cause, for the log.
 final class SqlFault {
     /// The lower byte of a result code is its family.

@@ -3,6 +3,7 @@ package dev.quorate.journal;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Store;
@@ -14,37 +15,131 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Jdbi;
 
-/// The journal in a database, with the outbox and the inbox beside it.
+/// The audit record in a database, with the outbox and the inbox beside it. The tables are the same in every database.
+/// A subclass decides whether they may be read or written now, and translates the database's errors.
 ///
-/// Every refusal is a JournalException whose text is one sentence for a person; its cause is for the log.
-public abstract sealed class SqlJournal implements Journal, AutoCloseable permits SqliteJournal, PostgresqlJournal {
+/// Every refusal is a [JournalException] whose text is one sentence for a person; its cause is for the log.
+public abstract sealed class SqlJournal implements Journal, AutoCloseable
+        permits SqliteJournal, PostgresqlJournal, StandbyTables {
+    final Jdbi database;
+    private final Signatures signatures;
+    private final RunTables runs;
+    private final OutboxTables outboxTables;
+    private final DeliveryTable deliveries;
+    private final SealTable seals;
     private volatile Optional<Bookmark> bookmark = Optional.empty();
 
-    abstract RecordTables tables();
+    /// The position up to which the record has been checked for events that no bot wrote.
+    private long checkedUpTo;
+
+    SqlJournal(Jdbi database, Signatures signatures) {
+        this.database = database;
+        this.signatures = signatures;
+        this.outboxTables = new OutboxTables(database, signatures);
+        this.deliveries = new DeliveryTable(database, signatures);
+        this.runs = new RunTables(database, outboxTables, signatures, deliveries::latest);
+        this.seals = new SealTable(database, signatures);
+    }
+
+    abstract <T> T query(Supplier<T> query);
+
+    /// Runs a query whose failure has no further consequences.
+    <T> T queryQuietly(Supplier<T> query) {
+        return query(query);
+    }
+
+    /// Whether `write` would be allowed now, as far as this bot knows.
+    abstract boolean isWritable();
+
+    /// Applies a change atomically.
+    abstract <T> T write(Supplier<T> change);
+
+    /// Adds to the inbox or the outbox, which a standby bot may do too.
+    <T> T enqueue(Supplier<T> change) {
+        return write(change);
+    }
+
+    /// Copies all tables, as they were at one moment, into an empty SQLite file.
+    abstract void copyInto(Path file) throws SQLException;
+
+    /// Call this once before any other write; see [Signing]. `beforePage` runs often, because signing can take a while.
+    void sign(String store, SignedMarker marker, Runnable beforePage) {
+        new Signing(store, database, signatures).begin(marker, page -> {
+            beforePage.run();
+            return write(page);
+        });
+    }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices notices) {
         var sealed = new AtomicReference<>(Checkpoint.EMPTY);
-        var entry = tables().append(run, after, at, event, end -> {
+        var entry = write(() -> runs.append(new Entry(run, after + 1, at, event), end -> {
             sealed.set(end);
-            return outboxEntries.about(end);
-        });
-        bookmark.ifPresent(mark -> mark.keep(Objects.requireNonNull(sealed.get())));
+            return notices.about(end);
+        }));
+        advanceBookmark(Objects.requireNonNull(sealed.get()));
         return entry;
+    }
+
+    @Override
+    public List<Entry> entries(RunId run) {
+        return query(() -> runs.entries(run));
+    }
+
+    @Override
+    public List<RunId> runs() {
+        return query(runs::runs);
+    }
+
+    @Override
+    public List<RunId> runs(ClusterName cluster) {
+        return query(() -> runs.runs(cluster));
+    }
+
+    @Override
+    public List<RunId> open() {
+        return query(runs::open);
+    }
+
+    /// Returns the runs whose plan digest starts with `digest`, newest first, including unreadable ones.
+    public List<RunId> planned(String digest) {
+        return query(() -> runs.planned(digest));
+    }
+
+    /// Returns the headings of all runs, newest first.
+    public List<RunHeading> headings() {
+        return query(runs::headings);
+    }
+
+    /// Returns the events of a run as they are stored.
+    public List<SealedEvent> sealed(RunId run) {
+        return query(() -> seals.of(run.value()));
     }
 
     /// Notes that the record has gone back in time, and that its open runs have been dealt with.
     public void acceptOlderCopy(Instant now) {
-        tables().acceptOlderCopy(now);
+        write(returningTrue(() -> database.useTransaction(transaction -> {
+            Label.BACKUP.remove(transaction);
+            Label.ACCEPTED.remove(transaction);
+            Label.ACCEPTED.add(transaction, now);
+        })));
     }
 
-    /// Returns when that was last done.
+    /// Returns when an older copy was last accepted.
     public Optional<Instant> acceptedAt() {
-        return tables().read(Label.ACCEPTED);
+        return query(() -> database.withHandle(Label.ACCEPTED::read));
+    }
+
+    /// Returns when this copy was made, if it is a backup that no bot has accepted yet.
+    public Optional<Instant> backedUpAt() {
+        return query(() -> database.withHandle(Label.BACKUP::read));
     }
 
     /// Keeps the bookmark at the record's end from now on.
@@ -53,100 +148,134 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
         mark.keep(end());
     }
 
-    /// Returns the last event that this bot knows to have written.
+    void advanceBookmark(Checkpoint end) {
+        bookmark.ifPresent(mark -> mark.keep(end));
+    }
+
+    /// Returns the last event that this bot knows it has written.
     Optional<Checkpoint> bookmarked() {
         return bookmark.flatMap(Bookmark::kept);
     }
 
     /// Returns the position and the head of the last event.
     public Checkpoint end() {
-        return tables().end();
+        return query(seals::end);
     }
 
     /// Whether the record has this event, and so all that came before it.
     public boolean has(Checkpoint event) {
-        return tables().has(event);
-    }
-
-    /// Returns when this copy was made, if it is a backup that no bot has accepted yet.
-    public Optional<Instant> backedUpAt() {
-        return tables().read(Label.BACKUP);
-    }
-
-    /// Copies all tables, as they were at one moment, into an empty file of SQLite.
-    abstract void copyInto(Path file) throws SQLException;
-
-    @Override
-    public List<Entry> entries(RunId run) {
-        return tables().entries(run);
-    }
-
-    @Override
-    public List<RunId> runs() {
-        return tables().runs();
-    }
-
-    @Override
-    public List<RunId> runs(ClusterName cluster) {
-        return tables().runs(cluster);
-    }
-
-    @Override
-    public List<RunId> open() {
-        return tables().open();
+        return query(() -> database.withHandle(handle -> SealTable.has(handle, event)));
     }
 
     public IncidentJournal incidents() {
-        return tables().incidents(end -> bookmark.ifPresent(mark -> mark.keep(end)));
+        return new IncidentTables(database, runs, this);
     }
 
     public Outbox outbox() {
-        return tables().outbox();
+        return new Outbox() {
+            @Override
+            public void put(Instant at, List<Outgoing> outgoing) {
+                enqueue(returningTrue(() -> outboxTables.put(at, outgoing)));
+            }
+
+            @Override
+            public List<OutboxEntry> waiting(String chat, long number, int atMost) {
+                return query(() -> outboxTables.waiting(chat, number, atMost));
+            }
+
+            @Override
+            public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+                write(returningTrue(() -> outboxTables.delivered(chat, numbers, metadata)));
+            }
+
+            @Override
+            public void keepNewest(String chat, int atMost) {
+                write(returningTrue(() -> outboxTables.keepNewest(chat, atMost)));
+            }
+
+            @Override
+            public Optional<String> metadata(String chat, String key) {
+                return query(() -> outboxTables.metadata(chat, key));
+            }
+
+            @Override
+            public boolean isOurs() {
+                return isWritable();
+            }
+        };
     }
 
     public Undelivered undelivered(String chat) {
-        return tables().undelivered(chat);
+        return query(() -> outboxTables.undelivered(chat));
     }
 
     public Inbox inbox() {
-        return tables().inbox();
+        return new Inbox() {
+            @Override
+            public boolean keep(Incoming incoming, Instant at) {
+                return enqueue(() -> deliveries.keep(incoming, at));
+            }
+
+            @Override
+            public boolean begin(Incoming incoming) {
+                var begun = write(() -> deliveries.begin(incoming));
+                begun.ifPresent(deliveries::hasBegun);
+                return begun.isPresent();
+            }
+
+            @Override
+            public void done(Incoming incoming) {
+                write(() -> deliveries.done(incoming));
+            }
+
+            @Override
+            public List<Incoming> kept() {
+                return queryQuietly(deliveries::kept);
+            }
+
+            @Override
+            public List<Left> left(Instant now) {
+                return write(() -> deliveries.left(now));
+            }
+        };
     }
 
-    /// Returns journal, outbox and inbox on the same database. Disk space is included only if this machine can see it.
+    /// Returns this record with its outbox and inbox. Disk space is included only if this machine can see it.
     public Store store() {
         return new Store(this, outbox(), inbox()).with(incidents());
     }
 
     /// Verifies the whole record against its hashes and against a checkpoint that was kept elsewhere.
-    public Verification verify(Optional<Checkpoint> witness) {
-        return tables().verify(witness);
+    public synchronized Verification verify(Optional<Checkpoint> witness) {
+        var found = query(() -> new RecordVerifier(seals, signatures, witness).run());
+        if (found instanceof Verification.Whole(var last)) {
+            checkedUpTo = last.position();
+        }
+        return found;
     }
 
     /// Returns one sentence for each chat message found since the last call that no bot stored. Such a message is
     /// ignored. Only the leader calls this.
     public List<String> forgedDeliveries() {
-        return tables().forgedDeliveries();
+        return deliveries.hasForged() ? write(deliveries::forged) : List.of();
     }
 
     /// Describes the first event since the last call that no bot wrote. Such an event does not count, and nothing can
     /// be written after it.
-    public Optional<String> forgedEvent() {
-        return tables().forgedEvent();
+    public synchronized Optional<String> forgedEvent() {
+        if (!signatures.isOn()) {
+            return Optional.empty();
+        }
+        var scan = queryQuietly(() -> seals.watch(checkedUpTo));
+        checkedUpTo = scan.to();
+        return scan.forged();
     }
 
-    /// Returns the runs whose plan digest starts with `digest`, newest first, including unreadable ones.
-    public List<RunId> planned(String digest) {
-        return tables().planned(digest);
-    }
-
-    /// The headings of all runs, newest first.
-    public List<RunHeading> headings() {
-        return tables().headings();
-    }
-
-    /// The events of a run as they are stored.
-    public List<SealedEvent> sealed(RunId run) {
-        return tables().sealed(run);
+    private static Supplier<Boolean> returningTrue(Runnable change) {
+        return () -> {
+            change.run();
+            return true;
+        };
     }
 
     @Override

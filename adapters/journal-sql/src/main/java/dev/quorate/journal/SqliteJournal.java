@@ -12,26 +12,22 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
 
-/// The journal in one file of SQLite. One process writes the file; others may read it meanwhile.
+/// The audit record in one file of SQLite. One process writes the file; others may read it meanwhile.
 public final class SqliteJournal extends SqlJournal {
     private final Path file;
     private final HikariDataSource pool;
     private final Optional<SoleWriter> right;
-    private final Jdbi database;
-    private final RecordTables tables;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
 
     private SqliteJournal(Path file, HikariDataSource pool, Signatures signatures, Optional<SoleWriter> right) {
+        super(Jdbi.create(pool), signatures);
         this.file = file;
         this.pool = pool;
         this.right = right;
-        this.database = Jdbi.create(pool);
-        this.tables = new RecordTables(database, signatures, accessGuard());
     }
 
-    /// For the bot. Makes the file (0600) and its directory (0700) where they are missing, and brings an
-    /// older schema up to date. Refuses a file that another process writes, that is damaged, or that is not
-    /// a journal.
+    /// For the bot. Makes the file (0600) and its directory (0700) where they are missing, and brings an older
+    /// schema up to date. Refuses a file that another process writes, that is damaged, or that is not a store.
     public static SqliteJournal open(Path file) {
         try {
             StateFiles.makeDirectory(StateFiles.directory(file));
@@ -67,7 +63,7 @@ public final class SqliteJournal extends SqlJournal {
         var pool = SqliteFile.pool(source, false);
         try {
             var journal = new SqliteJournal(file, pool, Signatures.by(key.secret()), Optional.of(right));
-            journal.tables.sign(file.toString(), key, () -> {});
+            journal.sign(file.toString(), key, () -> {});
             return journal;
         } catch (RuntimeException e) {
             pool.close();
@@ -75,7 +71,7 @@ public final class SqliteJournal extends SqlJournal {
         }
     }
 
-    /// Opens the journal read-only and without a lock, so `append` is refused. Serves records of past runs, even while
+    /// Opens the store read-only and without a lock, so `append` is refused. Serves records of past runs, even while
     /// a bot writes the file.
     public static SqliteJournal openForReading(Path file) {
         try {
@@ -123,38 +119,29 @@ public final class SqliteJournal extends SqlJournal {
     }
 
     @Override
-    RecordTables tables() {
-        return tables;
+    <T> T query(Supplier<T> query) {
+        if (pool.isClosed()) {
+            throw new JournalException("the journal " + file + " is closed");
+        }
+        try {
+            return query.get();
+        } catch (RuntimeException e) {
+            throw SqlFault.of(file, e);
+        }
     }
 
-    private DatabaseAccess accessGuard() {
-        return new DatabaseAccess() {
-            @Override
-            public <T> T asked(Supplier<T> question) {
-                if (pool.isClosed()) {
-                    throw new JournalException("the journal " + file + " is closed");
-                }
-                try {
-                    return question.get();
-                } catch (RuntimeException e) {
-                    throw SqlFault.of(file, e);
-                }
-            }
+    @Override
+    boolean isWritable() {
+        return right.isPresent();
+    }
 
-            @Override
-            public boolean isOpen() {
-                return right.isPresent();
-            }
-
-            @Override
-            public <T> T written(Supplier<T> change) {
-                if (right.isEmpty()) {
-                    throw new JournalException("the journal " + file + " was opened for reading only");
-                }
-                // Checks while holding the only connection, so a waiting write sees whether the previous one failed.
-                return asked(() -> database.withHandle(_ -> watched(change)));
-            }
-        };
+    @Override
+    <T> T write(Supplier<T> change) {
+        if (right.isEmpty()) {
+            throw new JournalException("the journal " + file + " was opened for reading only");
+        }
+        // Checks while holding the only connection, so a waiting write sees whether the previous one failed.
+        return query(() -> database.withHandle(_ -> watched(change)));
     }
 
     @Override

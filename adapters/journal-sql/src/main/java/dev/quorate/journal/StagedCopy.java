@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jdbi.v3.core.Jdbi;
 
-/// A copy of a journal and its key in a private folder beside its destination. It gets its name only when it is whole,
+/// A copy of a store and its key in a private folder beside its destination. It gets its name only when it is whole,
 /// verified and on the disk. Closing removes whatever is left.
 final class StagedCopy implements AutoCloseable {
     private final Path folder;
@@ -66,7 +66,7 @@ final class StagedCopy implements AutoCloseable {
                         .isPresent());
     }
 
-    /// Gives the files their names, the key first: whoever finds the journal finds its key too. Replaces no file.
+    /// Gives the files their names, the key first: whoever finds the store finds its key too. Replaces no file.
     void publish(Path target) throws IOException {
         var hasKey = Files.exists(key());
         if (hasKey) {
@@ -83,7 +83,7 @@ final class StagedCopy implements AutoCloseable {
         StateFiles.sync(StateFiles.directory(target));
     }
 
-    /// A link fails if the name is taken, whereas a move only looks first. Some file systems have no links.
+    /// A link fails if the name is taken, whereas a move only checks first. Some file systems have no links.
     private static void name(Path file, Path target) throws IOException {
         try {
             Files.createLink(target, file);

@@ -43,17 +43,7 @@ public final class Standby implements AutoCloseable {
         this.monotonic = monotonic;
     }
 
-    /// Uses no key, so anybody who can write the database is trusted.
-    public static Standby at(
-            PostgresqlAddress address,
-            String password,
-            String owner,
-            LeaseTiming leaseTiming,
-            MonotonicClock monotonic) {
-        return at(address, password, Optional.empty(), owner, leaseTiming, monotonic);
-    }
-
-    /// Creates the tables in an empty database. Refuses one that is not a journal, that a newer Quorate wrote, that is
+    /// Creates the tables in an empty database. Refuses one that is not a store, that a newer Quorate wrote, that is
     /// signed with another key, or whose server may lose acknowledged writes.
     ///
     /// - `owner`: a name that distinguishes this bot from the others
@@ -80,7 +70,7 @@ public final class Standby implements AutoCloseable {
         });
     }
 
-    /// Tries once to lead, and returns the journal on success. Throws JournalException if the store is down.
+    /// Tries once to lead, and returns the audit record on success. Throws JournalException if the store is down.
     public Optional<PostgresqlJournal> lead() {
         return PostgresqlFault.told(address, () -> {
             var row = leases.read();
@@ -93,8 +83,8 @@ public final class Standby implements AutoCloseable {
         return new StandbyTables(address, NoZeros.in(Jdbi.create(pool)), signatures).store();
     }
 
-    /// Returns the leader as of the last look. It is empty if nobody led, or if the leader's lease has run out
-    /// and nobody has taken over.
+    /// Returns the leader as of the last read of the lease. It is empty if nobody led, or if the leader's lease has
+    /// run out and nobody has taken over.
     public Optional<String> leader() {
         return seen.filter(beat -> !beat.row().isFree())
                 .filter(beat -> age(beat).compareTo(beat.row().trusted()) <= 0)

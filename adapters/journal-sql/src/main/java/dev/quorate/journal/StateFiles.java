@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Creates the journal's file and directory for our user only, because the journal holds hosts, members and their log
-/// lines. SQLite gives the files that it puts next to the journal the same permissions.
+/// Creates the store's file and directory for our user only, because the store holds hosts, members and their log
+/// lines. SQLite gives the files that it puts next to the store the same permissions.
 final class StateFiles {
     private static final String OURS = "rw-------";
     private static final String OUR_DIRECTORY = "rwx------";
@@ -34,7 +34,7 @@ final class StateFiles {
         if (!Files.isRegularFile(file)) {
             throw new JournalException("the journal " + file + " is not a file");
         }
-        // An initialized journal is never empty. Starting over here would forget open runs.
+        // An initialized store is never empty. Starting over here would forget open runs.
         if (Files.size(file) == 0) {
             throw new JournalException("the journal " + file
                     + " is an empty file: restore it from a backup, or remove it to begin a new one");
@@ -43,7 +43,7 @@ final class StateFiles {
         return false;
     }
 
-    /// Removes a new journal that could not be opened, so that the next start does not take it for a truncated one.
+    /// Removes a new store that could not be opened, so that the next start does not take it for a truncated one.
     static void removeEmpty(Path file) throws IOException {
         if (Files.size(file) == 0) {
             Files.delete(file);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.InjectableValues;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -16,11 +15,7 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.quorate.core.approval.Origin;
-import dev.quorate.core.finding.Cure;
-import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Journal.JournalException;
-import java.util.List;
 
 /// Converts values of one type family to JSON and back: exactly the record components, in order, with a `kind` where
 /// the type can vary. An unknown or missing kind, field or constant is an error (except a missing list of places, see
@@ -68,14 +63,7 @@ final class StrictJson<T> {
     private static JsonMapper mapper() {
         var mapper = JsonMapper.builder()
                 .annotationIntrospector(new CoreShapes())
-                .injectableValues(new InjectableValues.Std()
-                        .addValue(CoreShapes.NO_ITEMS, List.of())
-                        .addValue(CoreShapes.NO_RUN, "")
-                        .addValue(CoreShapes.NO_TURN, Cure.Turn.NEXT)
-                        .addValue(CoreShapes.NO_STATE, Card.Now.UNKNOWN)
-                        .addValue(CoreShapes.NO_DIRECTORY, "")
-                        .addValue(CoreShapes.NO_ACCOUNT, "")
-                        .addValue(CoreShapes.NO_ORIGIN, Origin.UNKNOWN))
+                .injectableValues(CoreShapes.defaultValues())
                 .addModule(new Jdk8Module())
                 .addModule(ScalarCodecs.module())
                 .addModule(AdviceCodecs.module())

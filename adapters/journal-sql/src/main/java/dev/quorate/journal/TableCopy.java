@@ -14,7 +14,7 @@ final class TableCopy {
 
     private TableCopy() {}
 
-    /// Returns the tables of a journal in SQLite, each after those that it refers to.
+    /// Returns the tables of a store in SQLite, each after those that it refers to.
     static List<String> names(Connection sqlite) throws SQLException {
         var names = new ArrayList<String>();
         try (var statement = sqlite.createStatement();

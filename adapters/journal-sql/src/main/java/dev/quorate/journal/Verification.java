@@ -1,7 +1,6 @@
 package dev.quorate.journal;
 
 import dev.quorate.core.run.Checkpoint;
-import java.util.List;
 import java.util.Optional;
 
 /// The result of verifying a record against its own hashes and against a checkpoint kept elsewhere.
@@ -12,21 +11,8 @@ public sealed interface Verification {
     /// `first` describes the first mismatch in one sentence.
     record Broken(String first) implements Verification {}
 
-    /// Checks events in order and describes the first mismatch. The events of a single run have gaps where other runs'
-    /// events are. After a gap, an event is checked against the previous head that it names.
-    static Optional<String> mismatch(List<SealedEvent> events) {
-        Optional<SealedEvent> before = Optional.empty();
-        for (var event : events) {
-            var why = mismatch(before, event);
-            if (why.isPresent()) {
-                return why;
-            }
-            before = Optional.of(event);
-        }
-        return Optional.empty();
-    }
-
-    /// Checks one event against the one before it. `before` is empty for the first available event.
+    /// Checks one event against the one before it. `before` is empty for the first available event. The events of a
+    /// single run have gaps. After a gap, an event is checked against the previous head that it names.
     static Optional<String> mismatch(Optional<SealedEvent> before, SealedEvent event) {
         return why(event, before).map(why -> event.where() + " " + why);
     }

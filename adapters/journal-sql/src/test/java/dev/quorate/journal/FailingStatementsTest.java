@@ -81,7 +81,7 @@ final class FailingStatementsTest {
     /// Returns whether all appends succeeded. Stops at the first failure, as every writer does.
     private boolean appendAll(Path file, HikariDataSource pool, List<Entry> acknowledged) {
         var jdbi = Jdbi.create(pool);
-        var tables = new RunTables(jdbi, new OutboxTables(jdbi));
+        var tables = new RunTables(jdbi, new OutboxTables(jdbi, Signatures.none()), Signatures.none(), () -> 0);
         try {
             while (acknowledged.size() < events.size()) {
                 var next = events.get(acknowledged.size());
@@ -99,10 +99,11 @@ final class FailingStatementsTest {
 
     private static List<Entry> kept(HikariDataSource pool) {
         var jdbi = Jdbi.create(pool);
-        var outboxEntries = new OutboxTables(jdbi);
-        var kept = new RunTables(jdbi, outboxEntries).entries(RUN);
+        var outboxEntries = new OutboxTables(jdbi, Signatures.none());
+        var kept = new RunTables(jdbi, outboxEntries, Signatures.none(), () -> 0).entries(RUN);
         assertThat(outboxEntries.waiting("slack", 0, 100)).hasSize(kept.size());
-        assertThat(new RecordVerifier(new SealTable(jdbi), Optional.empty()).run())
+        assertThat(new RecordVerifier(new SealTable(jdbi, Signatures.none()), Signatures.none(), Optional.empty())
+                        .run())
                 .isInstanceOfSatisfying(
                         Verification.Whole.class,
                         whole -> assertThat(whole.last().position()).isEqualTo(kept.size()));

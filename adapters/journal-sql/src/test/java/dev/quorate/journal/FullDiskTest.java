@@ -45,7 +45,8 @@ final class FullDiskTest {
     void a_full_disk_refuses_the_event_and_keeps_the_earlier_ones() throws Exception {
         try (var pool = SqliteFile.pool(SqliteFile.forWriting(file), false)) {
             var database = Jdbi.create(pool);
-            var tables = new RunTables(database, new OutboxTables(database));
+            var tables =
+                    new RunTables(database, new OutboxTables(database, Signatures.none()), Signatures.none(), () -> 0);
             allowPages(pool, 60);
             assertThatThrownBy(() -> appendUntilFull(tables))
                     .satisfies(fault -> assertThat(SqlFault.of(file, (Exception) fault))
@@ -63,8 +64,10 @@ final class FullDiskTest {
 
     /// Checks that each event has its outbox entry and its seal, except the proposal, which notified nobody.
     private static void allOrNothing(Jdbi database, int events) {
-        assertThat(new OutboxTables(database).waiting("slack", 0, 1000)).hasSize(events - 1);
-        assertThat(new RecordVerifier(new SealTable(database), Optional.empty()).run())
+        assertThat(new OutboxTables(database, Signatures.none()).waiting("slack", 0, 1000))
+                .hasSize(events - 1);
+        assertThat(new RecordVerifier(new SealTable(database, Signatures.none()), Signatures.none(), Optional.empty())
+                        .run())
                 .isInstanceOfSatisfying(
                         Verification.Whole.class,
                         whole -> assertThat(whole.last().position()).isEqualTo(events));

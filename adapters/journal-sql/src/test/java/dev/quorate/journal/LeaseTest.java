@@ -43,8 +43,8 @@ final class LeaseTest {
     void begin(Postgres shared) {
         postgres = shared;
         address = postgres.database();
-        ada = Standby.at(address, Postgres.PASSWORD, "ada", TIMING, adasTime);
-        bob = Standby.at(address, Postgres.PASSWORD, "bob", TIMING, bobsTime);
+        ada = Standby.at(address, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime);
+        bob = Standby.at(address, Postgres.PASSWORD, Optional.empty(), "bob", TIMING, bobsTime);
     }
 
     @AfterEach
@@ -207,8 +207,13 @@ final class LeaseTest {
 
     @Test
     void the_longer_of_two_leases_is_waited_for() {
-        try (var patient =
-                Standby.at(address, Postgres.PASSWORD, "patient", LeaseTiming.of(Duration.ofMinutes(1)), adasTime)) {
+        try (var patient = Standby.at(
+                address,
+                Postgres.PASSWORD,
+                Optional.empty(),
+                "patient",
+                LeaseTiming.of(Duration.ofMinutes(1)),
+                adasTime)) {
             assertThat(patient.lead()).isPresent();
             assertThat(bob.lead()).isEmpty();
             bobsTime.advance(TAKEOVER.plusSeconds(30));
@@ -292,7 +297,7 @@ final class LeaseTest {
     @Test
     void readers_need_no_lease_and_change_nothing() {
         begun();
-        try (var reader = PostgresqlJournal.openForReading(address, Postgres.PASSWORD)) {
+        try (var reader = PostgresqlJournal.openForReading(address, Postgres.PASSWORD, Optional.empty())) {
             assertThat(reader.entries(RUN)).hasSize(1);
             var digest = new EventSamples(1).proposed().request().plan().digest();
             assertThat(reader.planned(digest.brief())).containsExactly(RUN);
@@ -335,10 +340,10 @@ final class LeaseTest {
     void the_database_of_another_program_and_one_that_is_not_there_are_refused() {
         var other = postgres.database();
         postgres.sql(other.database(), "create table invoice (id integer)");
-        assertThatThrownBy(() -> Standby.at(other, Postgres.PASSWORD, "ada", TIMING, adasTime))
+        assertThatThrownBy(() -> Standby.at(other, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
                 .hasMessage("the journal " + other + " is a database of another program");
         var missing = postgres.address("nowhere");
-        assertThatThrownBy(() -> Standby.at(missing, Postgres.PASSWORD, "ada", TIMING, adasTime))
+        assertThatThrownBy(() -> Standby.at(missing, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
                 .hasMessage("the journal " + missing
                         + " cannot be opened: there is no database of that name; create it first");
     }

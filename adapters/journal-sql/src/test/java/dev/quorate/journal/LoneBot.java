@@ -2,6 +2,7 @@ package dev.quorate.journal;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Opens a fresh PostgreSQL journal on each call, as the only bot. Its clock is frozen, so its lease never ends.
@@ -22,6 +23,7 @@ final class LoneBot implements AutoCloseable {
         var standby = Standby.at(
                 address,
                 Postgres.PASSWORD,
+                Optional.empty(),
                 "lone bot",
                 LeaseTiming.of(LeaseTiming.LEASE),
                 new SettableMonotonicClock());

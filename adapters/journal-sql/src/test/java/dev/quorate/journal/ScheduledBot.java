@@ -23,7 +23,7 @@ final class ScheduledBot implements AutoCloseable {
     private Duration wakes = Duration.ZERO;
 
     ScheduledBot(PostgresqlAddress address, String name, MonotonicClock clock) {
-        standby = Standby.at(address, Postgres.PASSWORD, name, TIMING, clock);
+        standby = Standby.at(address, Postgres.PASSWORD, Optional.empty(), name, TIMING, clock);
     }
 
     void beginAt(Duration time) {

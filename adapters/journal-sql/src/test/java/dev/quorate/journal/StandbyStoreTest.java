@@ -43,8 +43,10 @@ final class StandbyStoreTest {
     void begin(Postgres postgres) {
         var address = postgres.database();
         var leaseTiming = LeaseTiming.of(Duration.ofSeconds(15));
-        ada = Standby.at(address, Postgres.PASSWORD, "ada", leaseTiming, new SettableMonotonicClock());
-        bob = Standby.at(address, Postgres.PASSWORD, "bob", leaseTiming, new SettableMonotonicClock());
+        ada = Standby.at(
+                address, Postgres.PASSWORD, Optional.empty(), "ada", leaseTiming, new SettableMonotonicClock());
+        bob = Standby.at(
+                address, Postgres.PASSWORD, Optional.empty(), "bob", leaseTiming, new SettableMonotonicClock());
         leading = ada.lead().orElseThrow();
         leading.append(RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
     }

@@ -93,13 +93,14 @@ final class StoreAudit {
 
     private Verification opened(Connection connection, Optional<Checkpoint> witness) throws SQLException {
         SqliteFile.refuseDamaged(file, connection);
-        return new RecordVerifier(new SealTable(Jdbi.create(connection)), witness).run();
+        return new RecordVerifier(new SealTable(Jdbi.create(connection), Signatures.none()), Signatures.none(), witness)
+                .run();
     }
 
     /// Checks every query that the bot makes on a record against the same prefix of what was written.
     private boolean isAsWritten(Connection connection, Checkpoint end) {
         var database = Jdbi.create(connection);
-        var tables = new RunTables(database, new OutboxTables(database));
+        var tables = new RunTables(database, new OutboxTables(database, Signatures.none()), Signatures.none(), () -> 0);
         var events = written.events().stream()
                 .limit(end.position())
                 .map(WrittenStore.Written::entry)

@@ -52,7 +52,11 @@ final class VerificationTest {
         try (var journal = SqliteJournal.openForReading(whole)) {
             assertThat(journal.verify(Optional.empty())).isEqualTo(new Verification.Whole(end()));
             assertThat(journal.verify(Optional.of(end()))).isEqualTo(new Verification.Whole(end()));
-            assertThat(Verification.mismatch(journal.sealed(FIRST))).isEmpty();
+            var before = Optional.<SealedEvent>empty();
+            for (var event : journal.sealed(FIRST)) {
+                assertThat(Verification.mismatch(before, event)).isEmpty();
+                before = Optional.of(event);
+            }
             assertThat(journal.sealed(FIRST)).hasSize(EVENTS / 2);
         }
     }
@@ -72,7 +76,7 @@ final class VerificationTest {
                         .as("%s, round %d", change, round)
                         .isInstanceOf(Verification.Broken.class);
             }
-            assertThat(new RecordVerifier(new SealTable(database), witness).run())
+            assertThat(new RecordVerifier(new SealTable(database, Signatures.none()), Signatures.none(), witness).run())
                     .isInstanceOf(Verification.Whole.class);
         }
     }
@@ -84,7 +88,7 @@ final class VerificationTest {
         connection.setAutoCommit(false);
         try {
             change.on(database);
-            return new RecordVerifier(new SealTable(database), witness).run();
+            return new RecordVerifier(new SealTable(database, Signatures.none()), Signatures.none(), witness).run();
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);

@@ -156,13 +156,14 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     public boolean isFor(String host) {
-        var address = literal(host);
-        return address.isPresent()
-                ? names(IP_ADDRESS).anyMatch(name -> literal(name).equals(address))
-                : names(DNS_NAME).anyMatch(name -> covers(name, host));
+        return names(literal(host).isPresent() ? IP_ADDRESS : DNS_NAME).anyMatch(name -> covers(name, host));
     }
 
-    private static boolean covers(String name, String host) {
+    /// Whether a name in a certificate matches the host. Addresses are compared by value, and match no wildcard.
+    static boolean covers(String name, String host) {
+        if (literal(host).isPresent()) {
+            return literal(name).equals(literal(host));
+        }
         var dot = host.indexOf('.');
         return name.equalsIgnoreCase(host) || (dot > 0 && name.equalsIgnoreCase("*" + host.substring(dot)));
     }

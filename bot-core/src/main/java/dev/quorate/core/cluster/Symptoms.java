@@ -89,12 +89,7 @@ public record Symptoms(
         }
 
         public boolean isFor(String host) {
-            return names.isEmpty()
-                    || names.contains(host)
-                    || names.stream()
-                            .filter(name -> name.startsWith("*."))
-                            .anyMatch(name -> host.indexOf('.') > 0
-                                    && host.substring(host.indexOf('.')).equals(name.substring(1)));
+            return names.isEmpty() || names.stream().anyMatch(name -> CertificateChain.covers(name, host));
         }
     }
 

@@ -52,6 +52,12 @@ public final class BoltFile {
         return entry.isPresent() ? Optional.of(Bucket.in(this, entry.get())) : Optional.empty();
     }
 
+    /// Empty if the bucket or the key is missing.
+    Optional<BucketEntry> findEntry(String bucketName, String key) throws IOException {
+        var bucket = bucket(bucketName);
+        return bucket.isPresent() ? bucket.get().get(key) : Optional.empty();
+    }
+
     List<Bucket> buckets() throws IOException {
         var all = new ArrayList<Bucket>();
         for (var entry : root.entries()) {

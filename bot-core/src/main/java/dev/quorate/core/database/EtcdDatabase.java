@@ -78,8 +78,7 @@ public final class EtcdDatabase {
 
     /// Returns the version that the members had agreed on. Its patch number is always 0.
     static Optional<Version> version(BoltFile bolt) throws IOException {
-        var bucket = bolt.bucket("cluster");
-        var entry = bucket.isPresent() ? bucket.get().get("clusterVersion") : Optional.<BucketEntry>empty();
+        var entry = bolt.findEntry("cluster", "clusterVersion");
         return entry.isEmpty()
                 ? Optional.empty()
                 : Version.parse(StandardCharsets.US_ASCII

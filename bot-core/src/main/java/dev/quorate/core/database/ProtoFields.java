@@ -1,5 +1,6 @@
 package dev.quorate.core.database;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -80,6 +81,27 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
             }
         }
         return true;
+    }
+
+    /// Appends a field with a number to a message.
+    public static void writeNumber(ByteArrayOutputStream message, int field, long value) {
+        message.write(field << 3 | VARINT);
+        writeVarint(message, value);
+    }
+
+    public static void writeBytes(ByteArrayOutputStream message, int field, byte[] value) {
+        message.write(field << 3 | LENGTH);
+        writeVarint(message, value.length);
+        message.writeBytes(value);
+    }
+
+    /// Writes seven bits per byte, lowest first. A set high bit means that more bytes follow.
+    private static void writeVarint(ByteArrayOutputStream message, long value) {
+        var rest = value;
+        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+            message.write((int) (rest & 0x7f) | 0x80);
+        }
+        message.write((int) rest);
     }
 
     static long varint(ByteBuffer bytes) {

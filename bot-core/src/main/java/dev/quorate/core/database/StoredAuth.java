@@ -40,8 +40,7 @@ public sealed interface StoredAuth {
     }
 
     private static Optional<ByteBuffer> value(BoltFile bolt, String bucketName, String key) throws IOException {
-        var bucket = bolt.bucket(bucketName);
-        var entry = bucket.isPresent() ? bucket.get().get(key) : Optional.<BucketEntry>empty();
+        var entry = bolt.findEntry(bucketName, key);
         return entry.isPresent() ? Optional.of(entry.get().value(User.MOST_BYTES)) : Optional.empty();
     }
 

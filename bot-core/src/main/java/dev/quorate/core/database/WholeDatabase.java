@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Reads what a restore drill needs from a snapshot.
+/// Reads what a restore test needs from a snapshot.
 public final class WholeDatabase {
     /// Those that etcd reads at every start.
     private static final List<String> BUCKETS =
@@ -65,14 +65,9 @@ public final class WholeDatabase {
 
     /// Returns the offset of the byte that is 1 while etcd demands a login, if it is 1.
     public static OptionalLong loginSwitch(Bytes file) throws IOException {
-        var entry = entry(file, "auth", "authEnabled");
+        var entry = BoltFile.open(file).findEntry("auth", "authEnabled");
         return entry.isPresent() && entry.get().value(2).equals(ByteBuffer.wrap(new byte[] {1}))
                 ? OptionalLong.of(entry.get().offset())
                 : OptionalLong.empty();
-    }
-
-    private static Optional<BucketEntry> entry(Bytes file, String bucket, String key) throws IOException {
-        var found = BoltFile.open(file).bucket(bucket);
-        return found.isPresent() ? found.get().get(key) : Optional.empty();
     }
 }

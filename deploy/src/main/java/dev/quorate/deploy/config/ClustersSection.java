@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
@@ -15,10 +16,8 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -160,12 +159,10 @@ final class ClustersSection {
 
     /// Without an SSH login, only the CA reveals the distribution. An unreadable CA file is reported when it is used.
     private static Optional<Distribution> signer(Tls tls) {
-        try (var file = Files.newInputStream(tls.ca())) {
-            return Distribution.signing(
-                    ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file))
-                            .getSubjectX500Principal()
-                            .getName());
-        } catch (IOException | CertificateException _) {
+        try {
+            return CertificateChain.parse(Files.readString(tls.ca(), StandardCharsets.ISO_8859_1))
+                    .flatMap(ca -> Distribution.signing(ca.subject()));
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

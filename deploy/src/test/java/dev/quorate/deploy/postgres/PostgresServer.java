@@ -76,7 +76,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /// Opens the bots' journal for reading.
     public PostgresqlJournal reading() {
-        return PostgresqlJournal.openForReading(address(), PASSWORD);
+        return PostgresqlJournal.openForReading(address(), PASSWORD, Optional.empty());
     }
 
     public PostgresqlAddress address() {

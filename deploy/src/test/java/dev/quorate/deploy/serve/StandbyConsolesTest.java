@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +118,8 @@ final class StandbyConsolesTest {
     /// The leader's lease runs out. The other bot's own is so long that it leads only once the lease is given back.
     @Test
     void while_nobody_leads_whoever_types_is_told_at_once_and_nothing_of_it_is_done_later() {
-        var ghost = open(Standby.at(database.address(), PostgresServer.PASSWORD, "ghost", ENDLESS, new Wall()));
+        var ghost = open(Standby.at(
+                database.address(), PostgresServer.PASSWORD, Optional.empty(), "ghost", ENDLESS, new Wall()));
         var term = ghost.lead().orElseThrow();
         var bea = standingBy("bea", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
         var early = bea.says("alice", ASK);

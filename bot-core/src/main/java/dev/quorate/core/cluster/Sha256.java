@@ -1,14 +1,14 @@
-package dev.quorate.backup;
+package dev.quorate.core.cluster;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-/// The checksum of a whole snapshot, as `sha256sum` prints it.
 
-final class Sha256 {
+/// SHA-256 for data that arrives in pieces.
+public final class Sha256 {
     private Sha256() {}
 
-    static MessageDigest begin() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -16,7 +16,8 @@ final class Sha256 {
         }
     }
 
-    static String hex(MessageDigest sum) {
-        return HexFormat.of().formatHex(sum.digest());
+    /// Completes and resets the digest, and returns it as `sha256sum` prints it.
+    public static String toHex(MessageDigest digest) {
+        return HexFormat.of().formatHex(digest.digest());
     }
 }
