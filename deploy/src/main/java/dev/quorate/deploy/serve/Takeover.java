@@ -12,21 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Recovers a starting engine from the audit record, and warns if the store was rolled back to an older copy.
-final class Takeover implements AutoCloseable {
+record Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
 
     /// Nobody is at a console while the bot starts, so `status` repeats the news.
     private static final Duration IN_STATUS = Duration.ofDays(1);
-
-    private final SqlJournal journal;
-    private final Bookmark bookmark;
-    private final Reloads reloads;
-
-    Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) {
-        this.journal = journal;
-        this.bookmark = bookmark;
-        this.reloads = reloads;
-    }
 
     /// Clears the evidence of a rollback last, so that it is found again after a crash in between.
     void recover(Engine engine, Clock clock) {
