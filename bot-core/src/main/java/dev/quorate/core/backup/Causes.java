@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/// Puts failures of files and networks into words.
+/// Describes failures of files and networks for people.
 public final class Causes {
     private static final int LONGEST = 400;
 

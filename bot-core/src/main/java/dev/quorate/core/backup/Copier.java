@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings one cluster's second place into line with the catalog. Each pass begins with a listing, so a copy that was
-/// lost is made again, and a deletion that was missed is made up for.
+/// Brings one cluster's off-site storage into line with the catalog. Each pass begins with a listing, so a copy that
+/// was lost is made again, and a deletion that was missed is made up for.
 final class Copier {
     private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
     /// A bucket may forbid deleting and overwriting, for a time or for good.
@@ -117,8 +117,8 @@ final class Copier {
         }
     }
 
-    /// A place may allow nothing but writing. It still gets its copies, and the notes on disk are then all that is
-    /// known.
+    /// The storage may allow nothing but writing. It still gets its copies, and the notes on disk are then all that
+    /// is known.
     private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake brake) throws IOException {
         try {
             return Optional.of(known.list(calls, PlaceCalls.SHORT, brake));
@@ -241,8 +241,8 @@ final class Copier {
         }
     }
 
-    /// The place must do without the bot's disk, so what guards against a loss there stays until better has arrived. A
-    /// copy that seems damaged may only lack its key.
+    /// The storage must do without the bot's disk, so what guards against a loss there stays until better has
+    /// arrived. A copy that seems damaged may only lack its key.
     private void prune(Brake brake) throws IOException {
         var onDisk = known.onDisk();
         var there = known.offSite();
@@ -266,7 +266,7 @@ final class Copier {
         }
     }
 
-    /// Returns whether it was done. After a failure, a listing tells a refusal from a place that is away.
+    /// Returns whether it was done. After a failure, a listing tells a refusal from an outage of the storage.
     private boolean attempt(String what, Brake brake, PlaceCalls.Call<Boolean> call) throws IOException {
         if (refused.containsKey(what) || wasRefusedInThisPass) {
             return false;

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads copies back from the second place. That traffic may cost money, so it reads only a copy that has changed,
-/// those that a new bot depends on, and now and then one more in turn.
+/// Reads copies back from the off-site storage. That traffic may cost money, so it reads only a copy that has
+/// changed, those that a new bot depends on, and now and then one more in turn.
 final class CopyChecks {
     private static final Logger LOG = LoggerFactory.getLogger(CopyChecks.class);
     private static final int SNAPSHOTS_PER_TURN = 24;

@@ -49,7 +49,7 @@ public record KeepPolicy(int last, int hourly, int daily, int weekly, int monthl
         var reach = every.multipliedBy(last);
         for (var tier : tiers()) {
             if (tier.count() > 0) {
-                // The present period takes a place, and of the oldest only the end is kept.
+                // The present period takes one slot, and of the oldest only the end is kept.
                 var step = Collections.max(List.of(every, tier.unit().getDuration()));
                 reach = Collections.max(
                         List.of(reach, step.multipliedBy(tier.count() - 1L).plus(every)));

@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the snapshots of all clusters. One thread takes and tests them, one cluster at a time; each cluster's copies
-/// are made on another. All of that gives way to any run, and to a restore that needs a snapshot.
+/// Schedules the work on the snapshots of all clusters. One thread takes and tests them, one cluster at a time; each
+/// cluster's copies are made on another. All of that yields to any run, and to a restore that needs a snapshot.
 public final class Keeper implements SnapshotSupply {
     private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
-    /// Each transfer needs memory. A place that hangs gives up its turn at its deadline.
+    /// Each transfer needs memory. A storage that hangs gives up its turn at its deadline.
     private static final int MOST_COPYING = 4;
     private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
     private static final String BROKE_OFF = "my work broke off with an error, which `journalctl -u quorate` shows";
@@ -52,7 +52,7 @@ public final class Keeper implements SnapshotSupply {
     private volatile Optional<Duration> busySince = Optional.empty();
     private volatile Duration nextCount;
 
-    /// What the keeper needs of the engine.
+    /// What the scheduler needs of the engine.
     ///
     /// - `open`: the plans that wait, and the runs that are not over
     /// - `isWatched`: whether the watch tells that cluster's rooms of findings

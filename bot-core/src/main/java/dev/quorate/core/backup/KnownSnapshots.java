@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Gathers what one cluster's catalog is made from. Taking, copying and restores share it, each on its own thread, and
-/// no lock is held while the second place is called.
+/// Gathers what one cluster's catalog is made from. Taking, copying and restores share it, each on its own thread,
+/// and no lock is held while the off-site storage is called.
 final class KnownSnapshots {
     private final Backups backups;
     private final Clock clock;
@@ -83,12 +83,12 @@ final class KnownSnapshots {
         return new SnapshotCatalog(files(), offSite, lineage(), clock.now());
     }
 
-    /// For what must also work while the record cannot be read.
+    /// For what must also work while the audit record cannot be read.
     SnapshotCatalog withoutRecord() {
         return new SnapshotCatalog(files(), offSite, Lineage.UNKNOWN, clock.now());
     }
 
-    /// As it would be without the second place.
+    /// As it would be without the off-site storage.
     SnapshotCatalog onDisk() {
         return new SnapshotCatalog(files(), Optional.empty(), Lineage.UNKNOWN, clock.now());
     }
@@ -142,8 +142,8 @@ final class KnownSnapshots {
         return found;
     }
 
-    /// A bot that takes over does not wait for the second place, so it numbers its first snapshots by its clock. If
-    /// either bot's clock was wrong, this moves them behind the other's.
+    /// A bot that takes over does not wait for the off-site storage, so it numbers its first snapshots by its
+    /// clock. If either bot's clock was wrong, this moves them behind the other's.
     synchronized void renumber() throws IOException {
         var files = files();
         var series = Provenance.Sequence.seriesOf(files);

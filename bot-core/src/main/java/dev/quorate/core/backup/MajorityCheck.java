@@ -30,7 +30,8 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
             MemberAgreement agreement,
             List<String> differing) {}
 
-    /// Returns a look at one cluster. If the endpoints answer for several, it is the expected one, or else the largest.
+    /// Returns an observation of one cluster. If the endpoints answer for several, it is the expected one, or else
+    /// the largest.
     ClusterState look(Lineage lineage) throws IOException {
         var byId = backups.source().answers().stream()
                 .collect(Collectors.groupingBy(

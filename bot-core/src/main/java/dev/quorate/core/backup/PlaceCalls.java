@@ -14,8 +14,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Gives calls to the second place a deadline. Nothing can end a call into a mount that hangs, so each runs on a thread
-/// of its own and is left behind. Until it returns, further calls fail at once and take no more threads.
+/// Gives calls to the off-site storage a deadline. Nothing can end a call into a mount that hangs, so each runs on a
+/// thread of its own and is left behind. Until it returns, further calls fail at once and take no more threads.
 final class PlaceCalls {
     /// For everything but a transfer. The first listing reads every note.
     static final Duration SHORT = Duration.ofMinutes(10);
@@ -77,7 +77,7 @@ final class PlaceCalls {
         }
     }
 
-    /// A call that works checks its brake all the time.
+    /// A call that makes progress checks for cancellation all the time.
     private final class Watchdog implements Brake {
         private final Duration within;
         private final Brake brake;

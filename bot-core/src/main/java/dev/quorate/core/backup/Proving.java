@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Drills a snapshot, and says what that proves.
+/// Runs the restore test of a snapshot, and judges its result.
 record Proving(Backups backups, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
     private static final long LOG_BYTES = 192L << 20;
@@ -22,7 +22,7 @@ record Proving(Backups backups, Clock clock) {
     /// So many tests in a row may run out of memory, or end with the bot, before no more are tried.
     private static final int MOST_UNFINISHED = 3;
 
-    /// `hindrance` is why a drill that should have run did not, as a clause.
+    /// `hindrance` is why a restore test that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
 
     Verdict of(Snapshot snapshot, Brake brake) throws IOException {

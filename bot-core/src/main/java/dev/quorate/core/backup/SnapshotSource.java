@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// All that the schedule can do with a cluster: read it.
+/// The read-only access of scheduled snapshots to a cluster.
 public final class SnapshotSource {
     private static final Duration LOOK = Duration.ofSeconds(5);
     private static final Duration HASH = Duration.ofMinutes(2);

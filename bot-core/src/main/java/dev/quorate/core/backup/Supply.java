@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the snapshot that a restore names: among the bot's own, as another tool's file, or in the second place.
+/// Finds the snapshot that a restore names: among the bot's own, as another tool's file, or in the off-site storage.
 final class Supply {
     private static final Logger LOG = LoggerFactory.getLogger(Supply.class);
     private static final int MOST_NAMED = 5;
@@ -88,7 +88,7 @@ final class Supply {
         }
     }
 
-    /// One that is here needs no second place, which may be down with the cluster.
+    /// A snapshot on the bot's disk needs no off-site storage, which may be down with the cluster.
     private SnapshotSupply.Result named(String name, Consumer<String> meanwhile) throws IOException {
         var storage = backups.offSiteStorage();
         var file = backups.named(name);

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells a cluster's rooms once that something is wrong with its snapshots, and once that it is well again. What is
+/// Tells a cluster's rooms once that something is wrong with its snapshots, and once that it is resolved. What is
 /// also a finding is left to the watch, if the cluster has one.
 final class Told {
     private static final Logger LOG = LoggerFactory.getLogger(Told.class);

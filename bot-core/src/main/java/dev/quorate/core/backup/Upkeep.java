@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes, tests and deletes one cluster's snapshots on the bot's own disk. The files are the state: after a restart it
-/// goes on from them. It never calls the second place.
+/// Takes, tests and deletes one cluster's snapshots on the bot's own disk. The files are the state: after a restart
+/// it goes on from them. It never calls the off-site storage.
 final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
     private static final String DAMAGED = "DAMAGED";
@@ -134,7 +134,7 @@ final class Upkeep {
         }
     }
 
-    /// Drills the newest snapshot without a proof. Returns whether more are waiting.
+    /// Tests the newest snapshot that has no test result. Returns whether more are waiting.
     private boolean prove(Brake brake) throws IOException {
         for (var name : backups.folder().broken()) {
             notifier.raise("broken " + name, notifier.text().damaged(name, "its size has changed"));
@@ -226,7 +226,7 @@ final class Upkeep {
         }
     }
 
-    /// What the second place says can keep a file here, but never make it go.
+    /// What the off-site storage says can keep a file here, but never make it go.
     private void prune(Brake brake) throws IOException {
         var onDisk = known.onDisk();
         var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());

@@ -1,4 +1,4 @@
-/// Snapshots that nobody has to ask for: the schedule, retention, drills and the second place. Changes no cluster.
+/// Scheduled snapshots of etcd: taking them, retention, restore tests and off-site copies. Changes no cluster.
 @NullMarked
 package dev.quorate.core.backup;
 

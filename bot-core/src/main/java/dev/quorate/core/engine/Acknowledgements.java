@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `ack`: somebody takes an incident. It changes no cluster, so one listed person is enough.
+/// Handles `ack`, with which somebody takes an incident. It changes no cluster, so one listed person is enough.
 record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch watch) {
     private static final int MOST_OFFERED = 5;
 

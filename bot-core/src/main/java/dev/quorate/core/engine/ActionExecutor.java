@@ -26,8 +26,8 @@ import java.util.Optional;
 record ActionExecutor(Watched cluster, Gate gate) {
 
     interface Gate {
-        /// Returns the verdict that keeps the action from running now, if there is one. `current` is the look that the
-        /// step has just taken, unless something was changed since.
+        /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
+        /// observation that the step has just taken, unless something was changed since.
         Optional<StartVerdict> objection(Mark mark, Action action, Optional<ClusterState> current)
                 throws InterruptedException;
 
@@ -49,7 +49,7 @@ record ActionExecutor(Watched cluster, Gate gate) {
         }
     }
 
-    /// The result includes the host's state right after the last action, if that visit looked at the focus. `saving`
+    /// The result includes the host's state right after the last action, if that host is in the focus. `saving`
     /// receives the progress of a snapshot download.
     Result on(
             Mark mark,
@@ -81,7 +81,7 @@ record ActionExecutor(Watched cluster, Gate gate) {
         return new Sent(new Acted(new Outcome.Done(notes), view));
     }
 
-    /// Looks first, since a fence would stop an etcd that somebody has started meanwhile.
+    /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
     private void mask(Action.Starts start, List<HostFocus> focus, Duration deadline) {
         var known = focus.stream()
                 .filter(host -> host.address().equals(start.host()))

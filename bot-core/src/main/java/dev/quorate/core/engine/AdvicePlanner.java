@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class AdvicePlanner implements Planner {
     private static final Logger LOG = LoggerFactory.getLogger(AdvicePlanner.class);
 
-    /// Adds to a look what a runbook asks for.
+    /// Adds to an observation what a runbook asks for.
     interface Reader {
         ClusterState read(Runbook runbook, ClusterState seen) throws InterruptedException;
     }

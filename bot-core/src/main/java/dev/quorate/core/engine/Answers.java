@@ -31,7 +31,8 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Answers to questions. They change nothing and work while a run is under way.
+/// Answers the questions that need no diagnosis, such as `status`, `history` and `help`. They change nothing and work
+/// while a run is under way.
 record Answers(
         Grammar grammar,
         Rooms rooms,

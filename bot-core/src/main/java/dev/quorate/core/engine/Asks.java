@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
+/// Turns a request into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
 record Asks(
         Planning planning,
         Rooms rooms,
@@ -151,7 +151,7 @@ record Asks(
         notifier.tell(incoming.place(), new Notice.PlanPreviewed(Card.of(progress, endpointChooser.via(progress))));
     }
 
-    /// Leaves out chats that are not connected, so that the record does not claim that they showed the plan.
+    /// Leaves out chats that are not connected, so that the audit record does not claim that they showed the plan.
     private List<Place> mirrors(RunQueue queue, Incoming incoming) {
         return queue.elsewhere(incoming.place()).stream()
                 .filter(notifier::serves)

@@ -9,8 +9,9 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.util.List;
 
-/// Sends the record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are written
-/// together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers it.
+/// Sends the audit record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are
+/// written together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers
+/// it.
 record CheckpointSender(Witness witness, Notifier notifier) {
 
     /// Returns the notices for this checkpoint; none while the run continues.

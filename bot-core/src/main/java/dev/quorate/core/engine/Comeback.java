@@ -32,7 +32,8 @@ final class Comeback {
         this.tell = tell;
     }
 
-    /// Checks whether a step that cannot go on after this look is worth waiting for. The way back does not wait.
+    /// Checks whether a step that cannot go on after this observation is worth waiting for. The way back does not
+    /// wait.
     boolean lasts(Progress run, ClusterState seen) {
         if (run.mark().isBack()) {
             return false;
@@ -50,7 +51,7 @@ final class Comeback {
         return wait.filter(Polling::more).isPresent();
     }
 
-    /// Whether every look has missed the quorum for the whole time.
+    /// Whether every observation has missed the quorum for the whole time.
     boolean isQuorumOverdue(Progress run, ClusterState seen) {
         withoutQuorum = Absence.in(run, seen).contains(Absence.QUORUM)
                 ? withoutQuorum.or(() -> Optional.of(new Polling(clock, RETURN)))

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Suggests values while a user fills in a field. Uses only the configuration, the open runs and the latest look, so
-/// that typing never waits for an endpoint.
+/// Suggests values while a user fills in a field. Uses only the configuration, the open runs and the latest
+/// observation, so that typing never waits for an endpoint.
 record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
 
     /// Returns candidates only from this room's clusters, or from the one that is filled in on the same form.
@@ -65,7 +65,8 @@ record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
                 .toList();
     }
 
-    /// Names members by host, or by id if two share a host. Before the first look it names the hosts of the endpoints.
+    /// Names members by host, or by id if two share a host. Before the first observation it names the hosts of the
+    /// endpoints.
     private static Stream<Candidate> members(RunQueue queue) {
         var members = queue.lastMembers();
         return members.isEmpty()

@@ -26,8 +26,7 @@ final class Deferrals {
     }
 
     /// Returns the pause after this many earlier ones, or empty if it is time to give up. If our own start is the
-    /// cause,
-    /// the first pause ends when etcd's five seconds do.
+    /// cause, the first pause ends when etcd's five seconds do.
     Optional<Duration> after(int earlier) {
         var left = connectedLongEnough.minus(clock.elapsed());
         if (earlier == 0 && left.isPositive()) {

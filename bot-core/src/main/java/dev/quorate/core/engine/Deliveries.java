@@ -28,7 +28,7 @@ final class Deliveries {
         this.clock = clock;
     }
 
-    /// Stores the message durably and returns whether to answer it. Throws JournalException if it cannot be stored.
+    /// Stores the message durably and returns whether to answer it. Throws StoreException if it cannot be stored.
     boolean isNew(Incoming incoming) {
         return incoming.delivery().isEmpty() || inbox.keep(incoming, clock.now());
     }

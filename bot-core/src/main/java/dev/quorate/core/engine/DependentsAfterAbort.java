@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// Ends an abort with the approved steps that start the units which depend on etcd. They cannot be undos: the way
-/// back may end before it reaches the stop, and a unit that fails must not keep the next member from starting.
-/// Each action follows from a look, so this can begin anew after a crash.
+/// back may end before it reaches the stop, and a unit that fails must not keep the next member from starting. Each
+/// action follows from an observation, so this can begin anew after a crash.
 ///
 /// - `mayAct`: false if the run is to leave everything as it is
 record DependentsAfterAbort(

@@ -44,7 +44,8 @@ record Dispatch(
                 && runControl.goesOn(incoming, control);
     }
 
-    /// Like `stopsRun`, if the record shows neither that the interrupted stop arrived nor that another order applies.
+    /// Like `stopsRun`, if the audit record shows neither that the interrupted stop arrived nor that another
+    /// command applies.
     boolean missesStop(Incoming incoming) {
         return stopsRun(incoming)
                 && parse(incoming) instanceof ParsedCommand.Control control
@@ -55,7 +56,7 @@ record Dispatch(
         return Guide.understood(guide.grammar(), incoming);
     }
 
-    /// Throws a JournalException if the record fails. It is then unknown how much was done.
+    /// Throws a StoreException if the audit record fails. It is then unknown how much was done.
     void answer(Incoming incoming) throws InterruptedException {
         try {
             var meant = guide.meaning(incoming);
@@ -82,7 +83,7 @@ record Dispatch(
         }
     }
 
-    /// Votes and orders do their own account lookup. `stop` gets none, because it must be quick.
+    /// Votes and commands to a run do their own account lookup. `stop` gets none, because it must be quick.
     private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
             case ParsedCommand.Question _,

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /// Keeps one run per real cluster, where the configuration has one etcd under two entries. The recorded plans tell
-/// which runs may be on the same etcd. Such a run holds this entry too, until looks have told the two apart. So
-/// forgetting, as at a restart, can only make a run wait.
+/// which runs may be on the same etcd. Such a run holds this entry too, until observations have told the two apart.
+/// So forgetting, as at a restart, can only make a run wait.
 final class Doubles {
     private final Rooms rooms;
     private final Ledger recorder;
@@ -32,7 +32,7 @@ final class Doubles {
     }
 
     /// Compares this entry with each one whose open plan may be for the same etcd. A plan that still waits counts,
-    /// because it may be approved in the same second. Takes looks, so call it outside of any lock.
+    /// because it may be approved in the same second. It observes clusters, so call it outside of any lock.
     void compare(RunQueue queue, Fingerprint seen) throws InterruptedException {
         var others = alike(queue, seen).stream()
                 .filter(run -> run.state().underWay() || !known.containsKey(pair(queue, run)))
@@ -48,7 +48,8 @@ final class Doubles {
                         (old, found) -> found instanceof Overlap.Unsure ? old : found));
     }
 
-    /// Returns why no run can start here: one is under way on the same etcd through another entry. Takes no look.
+    /// Returns why no run can start here: one is under way on the same etcd through another entry. Observes
+    /// nothing.
     Optional<Refusal> taken(RunQueue queue, Fingerprint seen) {
         return alike(queue, seen).stream()
                 .filter(run -> run.state().underWay())
@@ -93,7 +94,7 @@ final class Doubles {
                 .toList();
     }
 
-    /// Only machine ids are compared, because a host may have rebooted between the two looks.
+    /// Only machine ids are compared, because a host may have rebooted between the two observations.
     private static boolean mayBeOne(Fingerprint seen, Plan plan) {
         var planned = plan.fingerprint();
         if (id(seen).isPresent() && id(planned).isPresent() && !id(seen).equals(id(planned))) {

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Puts on a new plan who has denied the same ask, and why. Otherwise asking again would find an approver who has not
-/// heard the objection. The words are part of the plan, so a vote covers them and the record keeps them.
+/// Puts on a new plan who has denied the same request, and why. Otherwise asking again would find an approver who has
+/// not heard the objection. The words are part of the plan, so a vote covers them and the audit record keeps them.
 record EarlierDenials(Ledger recorder, Clock clock) {
     private static final Duration REMEMBERED = Duration.ofDays(1);
 
@@ -24,7 +24,7 @@ record EarlierDenials(Ledger recorder, Clock clock) {
     private static final int MOST_SHOWN = 3;
     private static final int LONGEST_REASON = 300;
 
-    /// - `typed`: the ask. If it is `ask again PLAN`, that plan's denial is shown however old it is
+    /// - `typed`: the request. If it is `ask again PLAN`, that plan's denial is shown however old it is
     Plan on(Plan plan, String typed) {
         var repeated = RunWish.AGAIN
                 .in(typed)

@@ -42,7 +42,8 @@ public final class EndpointChooser {
                                 .dialed(elsewhere(plan, cluster.inventory().endpoints())))));
     }
 
-    /// Returns the notices for an event. `now` and `sealed` are the progress and the record including that event.
+    /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that
+    /// event.
     List<Notice> notices(RunEvent event, Progress now, Checkpoint sealed) {
         return EventNotices.of(event, now, via(now), sealed);
     }

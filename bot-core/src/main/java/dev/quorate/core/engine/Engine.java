@@ -190,9 +190,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         page.leadTo(entrance);
     }
 
-    /// Reads the journal, reports the state of open runs in their rooms, handles any `stop` sent in the meantime, and
-    /// continues the runs that need no person. Then answers the messages left unanswered at shutdown, in order of
-    /// arrival and before anything new. Chats must start listening only afterwards.
+    /// Reads the audit record, reports the state of open runs in their rooms, handles any `stop` sent in the
+    /// meantime, and continues the runs that need no person. Then answers the messages left unanswered at shutdown,
+    /// in order of arrival and before anything new. Chats must start listening only afterwards.
     public void recover(Continuity continuity) {
         watch.resumeIncidents();
         var left = new ArrayList<Incoming>();
@@ -228,8 +228,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
         notifier.warnOf(warning);
     }
 
-    /// Looks at every cluster once, so that the first ask does not wait for class loading, handshakes and logins.
-    /// Returns one log sentence per cluster. Open runs are first reported after this.
+    /// Observes every cluster once, so that the first request does not wait for class loading, handshakes and
+    /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> warmUp() throws InterruptedException {
         return new Observer(clock)
                 .observeAtStart(rooms.queues().stream().map(RunQueue::cluster).toList()).stream()
@@ -289,7 +289,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         return grammar.offers();
     }
 
-    /// Suggests values for a form field of this kind, from what is known, without a look.
+    /// Suggests values for a form field of this kind, from what is known, without an observation.
     ///
     /// - `cluster`: the cluster filled in on the same form
     public List<Candidate> candidates(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
@@ -311,7 +311,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         return clusters;
     }
 
-    /// Makes the keeper of snapshots, and lets looks and restores use it.
+    /// Creates the scheduler of snapshots, and lets observations and restores use it.
     public Keeper keepSnapshots(Function<Keeper.Context, Keeper> making) {
         var keeper = making.apply(new Keeper.Context(
                 recorder::open,

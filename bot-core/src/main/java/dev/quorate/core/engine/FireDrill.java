@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers whether the repairs of a cluster would work. The runbooks plan on looks in which the trouble is supposed,
-/// and the needs of their plans are tried on the real hosts. Nothing is changed or recorded.
+/// Checks whether the repairs of a cluster would work. The runbooks plan for simulated failures, and the needs of
+/// their plans are tried on the real hosts. Nothing is changed or recorded.
 ///
 /// - `disk`: where snapshots are saved
 public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
@@ -54,7 +54,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     public record NoLogin() implements Result {}
 
-    /// The bot had too little CPU to see every member and host. A drill would take those for dead.
+    /// The bot had too little CPU to see every member and host. The check would take those for dead.
     public record TooSlow() implements Result {}
 
     /// There is no member list to suppose anything about.
@@ -80,7 +80,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         return new Observer(clock).observe(cluster, Purpose.DECISION);
     }
 
-    /// `lineage` is what the record knows of the cluster's ids, if it can be read.
+    /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
     public Result of(Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
         var seen = lineage.map(look::with).orElse(look);
         var manager = Planning.manager(cluster.inventory(), seen);

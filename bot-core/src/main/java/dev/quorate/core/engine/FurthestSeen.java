@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
 /// earlier id returns: if either happens, the data was lost or replaced.
 record FurthestSeen(Sightings store, Lineages lineages) {
-    /// Adds the cluster's past to the look, and stores nothing.
+    /// Adds the cluster's past to the observation, and stores nothing.
     ClusterState recall(ClusterState seen, Inventory cluster) {
         var runs = lineages.runs(seen.name());
         var recorded = Lineages.of(runs, cluster.id());
@@ -26,7 +26,7 @@ record FurthestSeen(Sightings store, Lineages lineages) {
                         .withFoundersIn(seen));
     }
 
-    /// Like `recall`. If the look goes further, it becomes the stored sighting.
+    /// Like `addPast`. If the observation goes further, it becomes the stored sighting.
     ClusterState in(ClusterState seen, Inventory cluster) {
         var known = recall(seen, cluster);
         if (seen.health() instanceof ClusterHealth.Clear health && goesFurther(known, health)) {
@@ -39,7 +39,7 @@ record FurthestSeen(Sightings store, Lineages lineages) {
         return known;
     }
 
-    /// Neither a stranger, an older look nor a cluster that has lost data may replace what is known.
+    /// Neither a stranger, an older observation nor a cluster that has lost data may replace what is known.
     private static boolean goesFurther(ClusterState seen, ClusterHealth.Clear health) {
         var isOlder = seen.before()
                 .filter(then -> then.cluster().equals(health.id()) && then.revision() > health.revision())

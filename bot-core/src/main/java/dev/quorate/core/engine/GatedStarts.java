@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// Asks the gate about an action that may start etcd, on a look that is taken for this purpose.
+/// Asks the gate about an action that may start etcd, on an observation that is taken for this purpose.
 ///
 /// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
 record GatedStarts(
@@ -34,7 +34,7 @@ record GatedStarts(
     public Optional<StartVerdict> objection(Mark mark, Action action, Optional<ClusterState> current)
             throws InterruptedException {
         var start = request(mark, action);
-        // A new member has no data to read, so the step's own look is enough to let it through.
+        // A new member has no data to read, so the step's own observation is enough to let it through.
         if (start.kind() == StartRequest.Kind.NEW_MEMBER
                 && current.filter(seen -> StartGate.verdict(start, seen) instanceof StartVerdict.Safe)
                         .isPresent()) {
@@ -42,8 +42,8 @@ record GatedStarts(
         }
         var wait = new Polling(clock, PATIENCE);
         var objection = ask(mark, action, start);
-        // The readings of one look are not of one moment, so a single objection may come from a quorum that just
-        // formed.
+        // The readings of one observation are not of one moment, so a single objection may come from a quorum that
+        // just formed.
         for (var looked = 1;
                 objection.isPresent()
                         && (looked == 1 || (objection.get() instanceof StartVerdict.Unknown && wait.more()))

@@ -54,7 +54,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
         return Optional.of(colloquial.meaning(parsed, incoming.text()));
     }
 
-    /// `ask again PLAN` repeats that plan's ask, with the sender as the new asker.
+    /// `ask again PLAN` repeats that plan's request, with the sender as the new asker.
     private Optional<ParsedCommand> askedAgain(Incoming incoming) {
         return RunWish.AGAIN
                 .in(incoming.text())
@@ -71,7 +71,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
                 () -> open(incoming).findAny().isPresent());
     }
 
-    /// The members of the latest look, then the configured hosts that had none.
+    /// The members of the latest observation, then the configured hosts that had none.
     private static Stream<Known.Host> hosts(RunQueue queue) {
         var members = queue.lastMembers();
         var others = queue.inventory().hosts().stream()
@@ -221,7 +221,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
                         .orElse("Plan " + plan + ": " + run.word() + ". `brief " + plan + "` says what comes next.");
     }
 
-    /// Returns the order that continues a halted run. Some runs can only be aborted.
+    /// Returns the command that continues a halted run. Some runs can only be aborted.
     private static Optional<String> onward(Progress run) {
         return run.choices().stream()
                 .filter(choice -> !choice.equals("abort"))

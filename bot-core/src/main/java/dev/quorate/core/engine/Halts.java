@@ -35,7 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
+/// Ends a run's work: hands it to a person with the cause and the commands that can work, or voids a plan that has
 /// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
 /// an undo.
 record Halts(
@@ -47,7 +47,7 @@ record Halts(
         Clock clock) {
     private static final int MOST_FINDINGS = 2;
 
-    /// How the record shows that a run has taken itself back.
+    /// How the audit record shows that a run has taken itself back.
     static final RunEvent TAKEN_BACK = new RunEvent.AbortAsked("Quorate");
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
@@ -115,8 +115,8 @@ record Halts(
                 && !progress.mark().isBack()
                 && progress.pointsPassed().isEmpty()) {
             if (wasAway()) {
-                // A person may have done the rest by hand, or the bot itself in a part of the record that is lost.
-                // An undo would then stop a working cluster and set its data aside.
+                // A person may have done the rest by hand, or the bot itself in a part of the audit record that is
+                // lost. An undo would then stop a working cluster and set its data aside.
                 var why = "The cluster got a quorum while I was away. Somebody may have finished this run, so I"
                         + " neither continue nor undo it. Say `diagnose` to see what is left.";
                 recorder.append(run, new RunEvent.Closed(RunState.FAILED, why));
@@ -159,8 +159,8 @@ record Halts(
                 : close(why + " Nothing was changed. Ask again for a new plan.");
     }
 
-    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left
-    /// out if it is the order that every halt ends with.
+    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is
+    /// left out if it is the command that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var halting = OpenRuns.halting(progress, retryCanWork, recorder);
         // The advisor gets the stored data and the past that `diagnose` has too.

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Collects a unit's journal in batches while a step waits on it. A line gets its own event only if it arrives alone.
-/// The record takes a limited number of lines per step, far more than a member logs at startup. The rest of a flood
-/// goes to the spool, whose disk then slows down the reader of the host.
+/// The audit record takes a limited number of lines per step, far more than a member logs at startup. The rest of a
+/// flood goes to the spool, whose disk then slows down the reader of the host.
 final class HostLogBatches implements AutoCloseable {
     private static final int MOST_LINES = 2_000;
     private static final int MOST_CHARACTERS = 256 * 1024;

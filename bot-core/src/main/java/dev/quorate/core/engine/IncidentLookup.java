@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the incidents of the record that a room may see.
+/// Finds the incidents of the audit record that a room may see.
 record IncidentLookup(IncidentJournal incidents, Rooms rooms, Ledger recorder) {
 
-    /// The newest of a cluster, with those in which the bot lost sight of the room's clusters.
+    /// The newest of a cluster, with those in which the bot could not reach the room's clusters.
     List<IncidentSummary> newest(Incoming incoming, ClusterName cluster) {
         return Stream.of(cluster.value(), "")
                 .flatMap(name -> incidents.of(name).stream().limit(HistoryText.MOST_INCIDENTS))

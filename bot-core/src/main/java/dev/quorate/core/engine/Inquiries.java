@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
+/// Answers the questions about a cluster: one observation, then the report. They work while a run is under way.
 record Inquiries(
         Planning planning,
         Rooms rooms,

@@ -25,7 +25,7 @@ final class LastSeen implements EtcdPort, ForwardingEtcdReader {
         return etcd;
     }
 
-    /// Empty until the first look.
+    /// Empty until the first observation.
     List<Member> members() {
         return members;
     }

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the open runs in memory, always equal to the journal. It first works out an event's effect and its notices.
-/// It then writes both in one transaction. Last it updates memory and notifies the live chats. If the journal refuses,
-/// nothing has happened.
+/// Keeps the open runs in memory, always equal to the audit record. It first works out an event's effect and its
+/// notices. It then writes both in one transaction. Last it updates memory and notifies the live chats. If the audit
+/// record refuses, nothing has happened.
 ///
 /// Every event is posted everywhere the run is shown, so that all copies of its card agree.
 final class Ledger {
@@ -168,7 +168,8 @@ final class Ledger {
         }
     }
 
-    /// Rereads the doubtful runs. Throws a JournalException if the record cannot be read; then nothing is decided.
+    /// Rereads the doubtful runs. Throws a StoreException if the audit record cannot be read; then nothing is
+    /// decided.
     private void rereadUncertainRuns() {
         for (var run : List.copyOf(doubtful)) {
             var entries = journal.entries(run);

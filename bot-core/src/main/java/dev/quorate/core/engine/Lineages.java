@@ -34,7 +34,7 @@ public final class Lineages {
         this.journal = journal;
     }
 
-    /// Tells which ids belong to this cluster, by its record and its pinned id. Only reads.
+    /// Tells which ids belong to this cluster, by its audit record and its pinned id. Only reads.
     public Lineage of(Inventory cluster) {
         return of(runs(cluster.name()), cluster.id());
     }

@@ -26,20 +26,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Manages the looks while a plan runs: when to take a new one, which hosts to visit, and when to reuse the
-/// latest. Each look queries all endpoints. A host is visited again after an action there, or when its last
-/// visit is stale. A look's age comes from the monotonic clock, not from its timestamp.
+/// Manages the observations while a plan runs: when to take a new one, which hosts to read, and when to reuse the
+/// latest. Each observation queries all endpoints. A host is read again after an action there, or when its view is
+/// stale. An observation's age comes from the monotonic clock, not from its timestamp.
 ///
-/// The hosts that a recovery does without are polled in the background. Only `everywhere` waits for them.
-/// Once one has answered, the next step begins with a visit to all hosts.
+/// The hosts that a recovery does without are polled in the background. Only `observeAllWaiting` waits for them. Once
+/// one has answered, the next step begins by reading all hosts.
 final class Looks implements AutoCloseable {
-    /// How old a look may be to act on it.
+    /// How old an observation may be to act on it.
     private static final Duration FRESH = Duration.ofMillis(500);
 
-    /// Before a point of no return, every host must have been visited within this time.
+    /// Before a point of no return, every host must have been read within this time.
     private static final Duration ALL_SEEN = Duration.ofSeconds(3);
 
-    /// How often a long wait visits every host.
+    /// How often a long wait reads every host.
     private static final Duration ROUND = Duration.ofSeconds(5);
 
     private final Plan plan;
@@ -51,22 +51,22 @@ final class Looks implements AutoCloseable {
     private Optional<HostFocus> focus;
 
     private Optional<ClusterState> latest = Optional.empty();
-    /// When the latest look began, and when each visit had ended.
+    /// When the latest observation began, and when each host was last read.
     private Duration began = Duration.ZERO;
 
     private final Map<Address, Duration> visited = new HashMap<>();
-    /// Whether the latest look is unusable: we have acted since, or it did not show what was needed.
+    /// Whether the latest observation is unusable: we have acted since, or it did not show what was needed.
     private boolean outdated;
-    /// Whether we acted on the host and have not visited it since.
+    /// Whether we acted on the host and have not read it since.
     private boolean hostTouched;
-    /// The host's state right after our action, as seen in the same visit.
+    /// The host's state right after our action, as seen in the same SSH session.
     private Optional<AfterAct> seenAfter = Optional.empty();
     /// Whether the action started or stopped no process, so that the endpoints have nothing new to report.
     private boolean quiet;
 
     private record AfterAct(HostView view, Duration at) {}
 
-    /// The step that the looks are for.
+    /// The step that the observations are for.
     private Optional<Step> step = Optional.empty();
 
     Looks(Plan plan, Watched cluster, Clock clock) {
@@ -83,10 +83,10 @@ final class Looks implements AutoCloseable {
         focus = plan.focusOf(next).or(() -> focus);
     }
 
-    /// Takes the look before a step. It visits every host before the first step, and before a point of no
-    /// return unless it did so seconds ago. Otherwise it reuses the look that proved the previous step, if that
-    /// is fresh and covers this step's host. Since then the bot has written only journal lines, or files that
-    /// the host's own look has seen.
+    /// Takes the observation before a step. It reads every host before the first step, and before a point of no
+    /// return unless it did so seconds ago. Otherwise it reuses the observation that verified the previous step, if
+    /// that is fresh and covers this step's host. Since then the bot has written only to the audit record, or files
+    /// that the host's view already shows.
     ClusterState before(Mark mark) throws InterruptedException {
         if (latest.isEmpty()
                 || absent.hasAnyReturned()
@@ -99,21 +99,21 @@ final class Looks implements AutoCloseable {
         return isYoung() && !outdated && isFocusSeen() ? closer(latest.get()) : again();
     }
 
-    /// Looks again. Queries all endpoints, unless they were just queried and only files were written since.
-    /// Visits the step's host, unless it was just visited and we did nothing there since. The other hosts keep
-    /// their views from the last full look.
+    /// Queries all endpoints, unless they were just queried and only files were written since. Reads the step's
+    /// host, unless it was just read and we did nothing there since. The other hosts keep their views from the last
+    /// full observation.
     ClusterState again() throws InterruptedException {
         return closer(latest.isPresent() && focus.isPresent() ? again(focus.get(), latest.get()) : atAll());
     }
 
-    /// Queries all endpoints and visits all hosts, and waits for the lost ones too.
+    /// Queries all endpoints and reads all hosts, and waits for the lost ones too.
     ClusterState everywhere() throws InterruptedException {
         absent.stopPolling();
         return closer(atAll());
     }
 
-    /// Like `again`, during a wait that has lasted since `since`. What it waits for may depend on another host, so a
-    /// long wait visits all of them from time to time.
+    /// Like `observeAgain`, during a wait that has lasted since `since`. What it waits for may depend on another
+    /// host, so a long wait reads all of them from time to time.
     ClusterState waiting(Duration since) throws InterruptedException {
         return isWithin(ROUND, since) || visited.values().stream().allMatch(at -> isWithin(ROUND, at))
                 ? again()
@@ -135,7 +135,7 @@ final class Looks implements AutoCloseable {
         return observer.observe(absent, new Purpose.SetAsideData(seen, host, path));
     }
 
-    /// Adds to the look the data on this step's host, which is read while nothing runs there.
+    /// Adds to the observation the data on this step's host, which is read while nothing runs there.
     ClusterState atData(ClusterState seen) throws InterruptedException {
         return focus.isPresent()
                 ? observer.observe(
@@ -167,8 +167,8 @@ final class Looks implements AutoCloseable {
         return step.pointOfNoReturn() && (step.risk() == Risk.DISASTER || !isAllSeen(seen));
     }
 
-    /// Checks that this step's host was visited recently. If the previous step was on another host, the last
-    /// visit may date from the start of the run.
+    /// Checks that this step's host was read recently. If the previous step was on another host, its view may date
+    /// from the start of the run.
     private boolean isFocusSeen() {
         return focus.filter(host -> !isWithin(FRESH, visited.get(host.address())))
                 .isEmpty();
@@ -178,12 +178,12 @@ final class Looks implements AutoCloseable {
         return seen.hosts().stream().allMatch(host -> isWithin(ALL_SEEN, visited.get(host.address())));
     }
 
-    /// How long ago the last look began, whatever the wall clock says.
+    /// How long ago the last observation began, whatever the wall clock says.
     Duration age() {
         return clock.elapsed().minus(began);
     }
 
-    /// Marks the look as outdated, because it did not yet show what a step waits for.
+    /// Marks the observation as outdated, because it did not yet show what a step waits for.
     void outdate() {
         outdated = true;
     }
@@ -197,12 +197,12 @@ final class Looks implements AutoCloseable {
         seenAfter = Optional.empty();
     }
 
-    /// Stores the view taken by the same visit that executed the action.
+    /// Stores the view from the SSH session that executed the action.
     void actedAndSaw(HostView view) {
         seenAfter = Optional.of(new AfterAct(view, clock.elapsed()));
     }
 
-    /// Called while the proof is missing. A host action is checked on the host, but a start at the member's
+    /// Called while the step is not verified. A host action is checked on the host, but a start at the member's
     /// endpoint.
     void visitAgain(Action action) {
         hostTouched = hostTouched

@@ -165,8 +165,8 @@ final class Notifier {
         }
     }
 
-    /// Sends a notice that is not part of the record. For a chat that can be unreachable it is first written to the
-    /// outbox, which can throw a JournalException.
+    /// Sends a notice that is not part of the audit record. For a chat that can be unreachable it is first written
+    /// to the outbox, which can throw a StoreException.
     void tell(Place place, Notice notice) {
         switch (chats.get(place.chat())) {
             case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), notice.text());
@@ -234,7 +234,7 @@ final class Notifier {
         tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
     }
 
-    /// The room has read typed words, and reads the no. It has not seen a click.
+    /// Refuses a typed command in the room, which has read it, and a click only to its sender.
     void refuse(Incoming incoming, Refusal refusal) {
         var isClick = incoming.delivery()
                 .filter(id -> id.startsWith("click/") || id.startsWith("form/"))

@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
+/// Adds to an observation what the bot itself is doing to the cluster, so that its own steps are not taken for
+/// faults.
 final class OpenRuns {
     private OpenRuns() {}
 

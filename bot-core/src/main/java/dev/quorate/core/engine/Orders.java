@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Handles orders to a run that is under way: stop, resume, retry, abort. They must come from its asker or from
+/// Handles commands to a run that is under way: stop, resume, retry, abort. They must come from its asker or from
 /// somebody who may approve it.
 final class Orders {
     private final Rooms rooms;
@@ -32,7 +32,7 @@ final class Orders {
     private final ApproverCheck approvers;
     private final PlanExpiry expiry;
     private final Clock clock;
-    /// Numbers the orders as they arrive.
+    /// Numbers the commands as they arrive.
     private final AtomicLong received = new AtomicLong();
     /// The number of each open run's latest stop.
     private final Map<RunId, Long> stops = new HashMap<>();
@@ -70,7 +70,7 @@ final class Orders {
                         .map(doubt -> Refusals.nothingDone(doubt.why(), doubt.instead()));
     }
 
-    /// Before the first change these orders count as consent to the plan, so the sender must be able to read it.
+    /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
     private Optional<Refusal> unread(Incoming incoming, ParsedCommand.Control control) {
         var word = word(control.order());
         return control.order() != ParsedCommand.Order.ABORT && queue(incoming, control) instanceof Rooms.One(var queue)
@@ -121,7 +121,7 @@ final class Orders {
                         .isPresent();
     }
 
-    /// Checks whether the run's record has a stop from this person, or an order that may have come after it.
+    /// Checks whether the run's record has a stop from this person, or a command that may have come after it.
     boolean hasMovedOn(Incoming incoming, ParsedCommand.Control control) {
         var name = people.whois(incoming.account()).map(Person::name);
         return queue(incoming, control) instanceof Rooms.One(var queue)
@@ -140,9 +140,9 @@ final class Orders {
                 "No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
     }
 
-    /// Finds the cluster that an order is for. A named plan selects only the cluster that it holds: a button on an old
-    /// card means that card's run. A bare `stop` goes to the room's only run, because it does no harm. Other bare
-    /// orders do not, because they may have been meant for a run that has just ended.
+    /// Finds the cluster that a command is for. A named plan selects only the cluster that it holds: a button on an
+    /// old card means that card's run. A bare `stop` goes to the room's only run, because it does no harm. Other
+    /// bare commands do not, because they may have been meant for a run that has just ended.
     private Rooms.Found queue(Incoming incoming, ParsedCommand.Control control) {
         var held = held(incoming, control);
         if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.Order.STOP)) {
@@ -175,7 +175,7 @@ final class Orders {
                     person.name() + " neither asked for this run nor may approve it.",
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
-        // Remember even a stop that comes too late to stop anything: it is still the latest order.
+        // Remember even a stop that comes too late to stop anything: it is still the latest command.
         if (order == ParsedCommand.Order.STOP) {
             stops.keySet().retainAll(recorder.open().stream().map(Progress::run).toList());
             stops.put(run.run(), number);
@@ -198,7 +198,7 @@ final class Orders {
                                 : "Say `" + String.join("` or `", run.choices()) + "`."));
     }
 
-    /// Refuses the order if it must come from somebody other than the asker.
+    /// Refuses the command if it must come from somebody other than the asker.
     private Optional<Refusal> alone(Progress run, ParsedCommand.Order order, Person person) {
         return isConsent(order) && person.name().equals(run.request().asker())
                 ? Eligibility.askerAlone(run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
@@ -221,7 +221,7 @@ final class Orders {
         return order == ParsedCommand.Order.RESUME || order == ParsedCommand.Order.RETRY;
     }
 
-    /// Refuses an order that a later stop overtook during a slow account lookup. The run must stay stopped.
+    /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
     private Optional<Refusal> overtaken(Progress run, ParsedCommand.Order order, long number) {
         return order != ParsedCommand.Order.STOP && stops.getOrDefault(run.run(), number) > number
                 ? Optional.of(Refusals.nothingDone(
@@ -239,7 +239,7 @@ final class Orders {
             case RETRY -> new RunEvent.RetryAsked(person.name(), account);
             case ABORT -> new RunEvent.AbortAsked(person.name(), account);
         };
-        // The state right after the order. The run may have moved on by the time somebody reads it.
+        // The state right after the command. The run may have moved on by the time somebody reads it.
         RunState state;
         if (order == ParsedCommand.Order.STOP) {
             var received = recorder.handle(run.run(), event);

@@ -11,8 +11,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The lines of a host's journal beyond what the record takes. They go to the spool. Only the latest are kept here,
-/// for people who watch, and are handed over no faster than people can read.
+/// The lines of a host's journal beyond what the audit record takes. They go to the spool. Only the latest are kept
+/// here, for people who watch, and are handed over no faster than people can read.
 final class Overflow implements AutoCloseable {
     private static final int SHOWN = 20;
     private static final int LONGEST_SHOWN = 240;

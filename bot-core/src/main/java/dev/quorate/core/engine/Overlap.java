@@ -28,14 +28,14 @@ public sealed interface Overlap {
     /// Nothing that can be seen tells them apart, and nothing proves that they are one.
     record Unsure() implements Overlap {}
 
-    /// A look at an entry. `sockets` are its configured endpoints with each of their IP addresses.
+    /// An observation of an entry. `sockets` are its configured endpoints with each of their IP addresses.
     record Entry(ClusterState seen, Set<Url> sockets) {
         public Entry {
             sockets = Set.copyOf(sockets);
         }
     }
 
-    /// Decides by machines, endpoints and ids, whenever the looks were taken.
+    /// Decides by machines, endpoints and ids, whenever the observations were taken.
     static Overlap of(Entry one, Entry other) {
         if (areDisjoint(answering(one.seen()), answering(other.seen()))) {
             return new Apart();
@@ -59,7 +59,7 @@ public sealed interface Overlap {
                 .findFirst();
     }
 
-    /// Leaves out an empty spare, and the etcd of another cluster that a look found in place of this one's.
+    /// Leaves out an empty spare, and the etcd of another cluster that an observation found in place of this one's.
     private static boolean serves(ClusterState seen, HostView.Reached host) {
         var ports = host.unit().map(UnitUrls::clientPorts).orElseGet(TreeSet::new);
         var endpoints = seen.endpoints().stream()
@@ -89,7 +89,7 @@ public sealed interface Overlap {
     }
 
     /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back. The
-    /// three looks were taken in this order; `between` is at the other entry.
+    /// three observations were taken in this order; `between` is at the other entry.
     static boolean diverge(ClusterState first, ClusterState between, ClusterState last) {
         return first.health() instanceof ClusterHealth.Clear before
                 && between.health() instanceof ClusterHealth.Clear other

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Takes the looks that tell whether two entries of the configuration are one etcd.
+/// Takes the observations that tell whether two entries of the configuration are one etcd.
 public record Overlaps(Clock clock) {
     public record Looked(Watched cluster, Overlap.Entry entry) {
         ClusterName name() {
@@ -45,8 +45,9 @@ public record Overlaps(Clock clock) {
                 : overlap;
     }
 
-    /// Returns for each entry the first earlier one that is the same etcd, or else one that answers like it. Entries
-    /// that their looks do not tell apart are asked in two more rounds, however many pairs they make.
+    /// Returns for each entry the first earlier one that is the same etcd, or else one that answers like it.
+    /// Entries that their observations do not tell apart are asked in two more rounds, however many pairs they
+    /// make.
     public List<Pair> among(List<Looked> all) throws InterruptedException {
         var pairs = new ArrayList<Pair>();
         var first = new HashMap<ClusterName, ClusterState>();
@@ -86,7 +87,7 @@ public record Overlaps(Clock clock) {
                 .collect(Collectors.toMap(ClusterState::name, seen -> seen));
     }
 
-    /// Adds the resolved endpoints to a look.
+    /// Adds the resolved endpoints to an observation.
     public static Overlap.Entry entry(Watched cluster, ClusterState seen) throws InterruptedException {
         var endpoints = cluster.names().configured().endpoints();
         var dns = cluster.names().resolve(endpoints.stream().map(Url::address).toList());

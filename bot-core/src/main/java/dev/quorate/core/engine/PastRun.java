@@ -131,7 +131,7 @@ record PastRun(
         return run.state() == RunState.FAILED && run.mark().isBack() && 2 * standing > starts.size();
     }
 
-    /// `quiet` is on record without a look.
+    /// `quiet` is on record without an observation.
     boolean sawTheCluster() {
         return !id.equals(new ClusterId(0));
     }

@@ -20,7 +20,7 @@ import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
 
-/// What is decided about an ask from a look alone, for a person's ask and for the advisor's alike.
+/// What is decided about a request from an observation alone, for a person's request and for the advisor's alike.
 public record Planning(List<Runbook> runbooks) {
     public Planning {
         runbooks = List.copyOf(runbooks);

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// `quiet`. It changes no cluster, so one listed person is enough. It enters the record as a plan that is done at once,
-/// and is sealed, listed and exported like any other.
+/// Handles `quiet`. It changes no cluster, so one listed person is enough. It enters the audit record as a plan that
+/// is done at once, and is sealed, listed and exported like any other.
 record Quieting(
         Rooms rooms,
         Ledger recorder,

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/// Puts back what a reboot took from a run, by the steps that `Reboot` names: look, check, record, act, prove. The new
-/// boot id is accepted last. Until then every look finds the reboot again, so a crash in between loses nothing.
+/// Redoes the steps whose effect a reboot has undone, as `Reboot` names them: observe, check, record, act, verify.
+/// The new boot id is accepted last. Until then every observation finds the reboot again, so a crash in between loses
+/// nothing.
 final class Reboots {
     /// How often to begin anew during one step after a failure.
     private static final int TRIES = 3;
@@ -35,7 +36,7 @@ final class Reboots {
     /// What came of the attempt.
     sealed interface Result {}
 
-    /// Something was done or has to be waited for: the run loop looks again.
+    /// Something was done or has to be waited for: the run loop observes again.
     record Onward() implements Result {}
 
     /// A person has to decide. `why` is whole sentences.

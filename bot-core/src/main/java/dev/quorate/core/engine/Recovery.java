@@ -13,8 +13,8 @@ import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Optional;
 
-/// Takes up the journal's open runs after a start or a store failure. Each is reported in its room, checked again, and
-/// continued unless a person must decide. Nothing is replayed; a run continues with a look.
+/// Resumes the open runs of the audit record after a start or a store failure. Each is reported in its room, checked
+/// again, and continued unless a person must decide. Nothing is replayed; a run continues with an observation.
 record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanExpiry expiry, Clock clock) {
     private static final String AWAY = "I was away. ";
 
@@ -37,9 +37,8 @@ record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanEx
         }
     }
 
-    /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open for
-    /// a
-    /// person, because `abort` would undo steps of a repair that has long been finished.
+    /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open
+    /// for a person, because `abort` would undo steps of a repair that has long been finished.
     private void distrust(Progress found) {
         var consequence = found.touched()
                 ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to see how"

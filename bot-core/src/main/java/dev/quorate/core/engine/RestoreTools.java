@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Makes a plan that restores name tools that run. A look only lists the candidates, because trying one may take
-/// the start of a container.
+/// Makes sure that a restore plan names only tools that work. An observation only lists the candidates, because
+/// trying one may take the start of a container.
 record RestoreTools(HostReader hosts) {
     private static final Duration HOST = Duration.ofSeconds(20);
 
-    /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the trial of
-    /// the plan says why they fail.
+    /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the preflight
+    /// check of the plan says why they fail.
     Planned plan(Function<ClusterState, Planned> runbook, ClusterState seen) throws InterruptedException {
         var planned = runbook.apply(seen);
         var named = planned instanceof Plan plan ? named(plan) : List.<Probe.RestoreTool>of();

@@ -55,7 +55,7 @@ final class RunQueue {
         return cluster;
     }
 
-    /// Returns the members from the latest look, whatever it was taken for; empty before the first.
+    /// Returns the members from the latest observation, whatever it was taken for; empty before the first.
     List<Member> lastMembers() {
         return seen.members();
     }
@@ -92,8 +92,9 @@ final class RunQueue {
                 .orElse(PlannedEffects.NONE);
     }
 
-    /// Returns why no run can start here now: another is under way, or disk space for its record is short. A run that
-    /// is under way still continues to its end, or stalls at the first event that does not fit on the disk.
+    /// Returns why no run can start here now: another is under way, or disk space for its audit record is short. A
+    /// run that is under way still continues to its end, or stalls at the first event that does not fit on the
+    /// disk.
     Optional<Refusal> closed() {
         return taken().or(() -> shortage()
                 .map(why -> new Refusal(
@@ -151,7 +152,8 @@ final class RunQueue {
         }));
     }
 
-    /// Returns the run that is recorded as running but that no thread executes, because a write to its record failed.
+    /// Returns the run that is recorded as running but that no thread executes, because a write to its audit record
+    /// failed.
     synchronized Optional<Progress> abandoned() {
         return context.goingDown().getAsBoolean()
                         || runnerThread.filter(Thread::isAlive).isPresent()

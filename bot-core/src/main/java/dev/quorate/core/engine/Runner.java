@@ -84,7 +84,7 @@ final class Runner {
         }
     }
 
-    /// Checks the approvers again, whether the run got here by a vote, an order or after a crash. Giving up and
+    /// Checks the approvers again, whether the run got here by a vote, a command or after a crash. Giving up and
     /// leaving everything as it is needs no approval.
     private boolean passesApproverCheck(Progress progress) {
         var objection = Next.of(progress) instanceof Next.GiveUp
@@ -140,8 +140,8 @@ final class Runner {
         };
     }
 
-    /// Looks once more at a failed check that is the plan's reason. No retry brings a reason back, and the members that
-    /// were stopped for it should not wait for a person.
+    /// Repeats a failed check that is the plan's reason. No retry brings a reason back, and the members that were
+    /// stopped for it should not wait for a person.
     private boolean isReasonGone(Progress progress, Mark mark) throws InterruptedException {
         var step = permit.plan().step(mark.step());
         var reason = (step.changes() ? step.before() : step.after()).reason();

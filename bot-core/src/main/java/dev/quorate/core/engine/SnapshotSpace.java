@@ -15,8 +15,8 @@ import dev.quorate.core.port.Journal;
 record SnapshotSpace(Disk disk) {
     private static final int MIB = 20;
 
-    /// Returns the plan, or a refusal if the snapshot would leave the record less than half the space that a run needs
-    /// to start.
+    /// Returns the plan, or a refusal if the snapshot would leave the audit record less than half the space that a
+    /// run needs to start.
     Planned checked(Plan plan, ClusterState seen) {
         return plan.steps().stream().anyMatch(SnapshotSpace::saves)
                 ? fitting(plan, TransferReport.databaseBytes(seen))

@@ -23,7 +23,7 @@ public final class StandbyHandler implements MessageHandler {
         this.clock = clock;
     }
 
-    /// Throws JournalException if the message cannot be stored. The chat then delivers it again.
+    /// Throws StoreException if the message cannot be stored. The chat then delivers it again.
     @Override
     public void handle(Incoming incoming) {
         switch (throttle.admit(incoming, false)) {

@@ -32,11 +32,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// One step of a plan, forward or back: its actions, its proof, and the guards' verdict on it. Pure.
+/// One step of a plan, forward or back: its actions, its postcondition, and the guards' verdict on it. Pure.
 record StepAttempt(Plan plan, Mark mark) {
     /// A command on a host starts only on our signal, so none starts after its connection is gone
-    /// (docs/reference/hosts.md). One
-    /// that has started is safe to repeat; this wait only lets it finish.
+    /// (docs/reference/hosts.md). One that has started is safe to repeat; this wait only lets it finish.
     private static final Duration HOST_BARRIER = Duration.ofSeconds(2);
 
     Step step() {
@@ -48,12 +47,12 @@ record StepAttempt(Plan plan, Mark mark) {
         return mark.isBack() && step().undo() instanceof Undo.NotNeeded;
     }
 
-    /// Whether the step only looks.
+    /// Whether the step only reads.
     boolean isLook() {
         return !mark.isBack() && !step().changes();
     }
 
-    /// How long the proof must hold without a break.
+    /// How long the postcondition must hold without a break.
     Duration lasting() {
         return isLook() ? step().after().lasting() : Duration.ZERO;
     }
@@ -64,7 +63,7 @@ record StepAttempt(Plan plan, Mark mark) {
                 : List.of(step().action());
     }
 
-    /// Returns the actions to execute now. For a defragmentation, they depend on the look.
+    /// Returns the actions to execute now. For a defragmentation, they depend on the observation.
     List<Action> actions(ClusterState seen) {
         return defragments().map(one -> one.actionsIn(seen)).orElseGet(this::actions);
     }
@@ -86,7 +85,7 @@ record StepAttempt(Plan plan, Mark mark) {
         return action().effects();
     }
 
-    /// Whether it is done. A proof counts only from the cluster that was approved.
+    /// Whether it is done. The postcondition counts only in the cluster that was approved.
     Verdict proof(ClusterState seen) {
         return fromApproved(seen, look -> unstarted(look, UnitFacts::stopped).orElseGet(() -> proof().on(look)));
     }
@@ -250,14 +249,14 @@ record StepAttempt(Plan plan, Mark mark) {
         return steps.stream().flatMap(step -> step.action().adds().stream());
     }
 
-    /// Returns how long looks must show that the action has not happened before it counts as not done.
+    /// Returns how long observations must show that the action has not happened before it counts as not done.
     Duration barrier(ClusterState seen) {
         return effects().host().isPresent()
                 ? HOST_BARRIER
                 : ElectionTimeout.on(seen.hosts()).forLateCall();
     }
 
-    /// Checks whether this look could show that the action has not happened. A call to etcd needs a clear
+    /// Checks whether this observation could show that the action has not happened. A call to etcd needs a clear
     /// ClusterHealth; a command on a host needs a view of that host.
     boolean canBeSeen(ClusterState seen) {
         return effects()
@@ -272,7 +271,7 @@ record StepAttempt(Plan plan, Mark mark) {
                 && !BlockedMember.endpoints(seen).contains(one.endpoint());
     }
 
-    /// Reports that the unit was started, although the proof is still missing: a started unit does not mean that its
+    /// Reports that the unit was started, although the step is not verified: a started unit does not mean that its
     /// member answers. A unit in a crash loop counts as started.
     Optional<String> started(ClusterState seen) {
         return effects()

@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// Executes one step at a time: look, check, record the intention, act, record the outcome, look until it is proven.
-/// Each method returns whether the run continues.
+/// Executes one step at a time: observe, check, record the intention, act, record the outcome, observe until the step
+/// is verified. Each method returns whether the run continues.
 final class StepRunner implements AutoCloseable {
     /// How long a difference may last before it counts as real. It may be an election, or a unit between two
     /// states.
@@ -134,7 +134,8 @@ final class StepRunner implements AutoCloseable {
         return isHeldBack() || act(attempt, seen);
     }
 
-    /// A trial takes time, so the run loop begins the step again, with a new look if this one has aged.
+    /// A preflight check takes time, so the run loop begins the step again, with a new observation if this one has
+    /// aged.
     private boolean tryNeeds(Progress progress, Mark mark, ClusterState seen) throws InterruptedException {
         var readiness = trials.tryFrom(mark, seen);
         var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
@@ -143,7 +144,7 @@ final class StepRunner implements AutoCloseable {
                 || refused(progress, mark, why.substring(0, why.length() - 1), false);
     }
 
-    /// Pauses so that the run loop retries with a new look at all objections to the step. Returns false once the time
+    /// Pauses so that the run loop observes again and repeats all checks of the step. Returns false once the time
     /// for that is up.
     private boolean pauseForRetry(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {
         if (attempt.blocks() && unready.isEmpty()) {
@@ -159,7 +160,7 @@ final class StepRunner implements AutoCloseable {
         return true;
     }
 
-    /// Pauses if the obstacle in this look may come from a host that is away or has rebooted.
+    /// Pauses if the obstacle in this observation may come from a host that is away or has rebooted.
     private boolean waitsForReturn(ClusterState seen) throws InterruptedException {
         if (hasRebooted()) {
             return true;
@@ -172,7 +173,7 @@ final class StepRunner implements AutoCloseable {
         return true;
     }
 
-    /// Visits all hosts, because a reboot of any of them may be why a step fails.
+    /// Reads all hosts, because a reboot of any of them may be why a step fails.
     private boolean hasRebooted() throws InterruptedException {
         var progress = recorder.progress(run);
         return !progress.mark().isBack() && Reboots.areIn(progress, observer.everywhere());
@@ -187,7 +188,8 @@ final class StepRunner implements AutoCloseable {
         };
     }
 
-    /// A look takes time, and somebody may have said stop meanwhile. The run loop then halts on its next iteration.
+    /// An observation takes time, and somebody may have said stop meanwhile. The run loop then halts on its next
+    /// iteration.
     private boolean isHeldBack() {
         return goingDown.getAsBoolean() || recorder.progress(run).stopAsked();
     }
@@ -203,7 +205,8 @@ final class StepRunner implements AutoCloseable {
         return ended.isPresent() ? go(new RunEvent.NotDone(mark, ended.get().name() + " is not running")) : prove(mark);
     }
 
-    /// Waits for the proof after the action, and follows the host's journal meanwhile if the step calls for it.
+    /// Waits for the postcondition after the action, and follows the host's journal meanwhile if the step calls for
+    /// it.
     boolean prove(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var step = attempt.step();
@@ -228,7 +231,7 @@ final class StepRunner implements AutoCloseable {
                 }
                 case Verdict.Not(var why, var never) -> {
                     holdsSince = Optional.empty();
-                    // A step that only looks leaves nothing half done, even after an hour's wait for a learner.
+                    // A step that only reads leaves nothing half done, even after an hour's wait for a learner.
                     if (attempt.isLook() ? isHeldBack() : goingDown.getAsBoolean()) {
                         return true;
                     }
@@ -253,7 +256,7 @@ final class StepRunner implements AutoCloseable {
         }
     }
 
-    /// Finds out what happened to an intended action with an unknown outcome. Only looks.
+    /// Finds out what happened to an intended action with an unknown outcome. Only reads.
     boolean findOut(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var wait = new Polling(
@@ -474,7 +477,8 @@ final class StepRunner implements AutoCloseable {
         return quorum.holds() ? quorum : new Quorum(0, 0);
     }
 
-    /// Returns a look without drift, one that shows a reboot, or the last look if the drift did not go away.
+    /// Returns an observation without drift, one that shows a reboot, or the last observation if the drift did not
+    /// go away.
     private ClusterState settled(Progress progress, Mark mark) throws InterruptedException {
         var wait = new Polling(clock, SETTLE);
         var seen = observer.before(mark);

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// How long to wait for the proof of a step. A joining member receives the whole database before it answers, so the
-/// wait lasts as long as its data grows, plus some time to read that data.
+/// How long to wait for the postcondition of a step. A joining member receives the whole database before it answers,
+/// so the wait lasts as long as its data grows, plus some time to read that data.
 final class StepTimeout {
     /// A read and write rate that any disk reaches.
     private static final long BYTES_A_SECOND = 32L << 20;
@@ -31,7 +31,7 @@ final class StepTimeout {
     private long most;
     private int beginnings;
 
-    /// `seen` is the look from the start of the wait; `tell` receives progress reports.
+    /// `seen` is the observation from the start of the wait; `tell` receives progress reports.
     StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> tell) {
         this.tell = tell;
         joiner = step.effects().host().filter(_ -> step.effects().pace() == Effects.Pace.RECEIVES_DATA);
@@ -53,7 +53,7 @@ final class StepTimeout {
                         .orElse(0));
     }
 
-    /// Checks whether to keep waiting after this look.
+    /// Checks whether to keep waiting after this observation.
     boolean more(ClusterState seen) {
         joiner.flatMap(seen::facts).map(HostView.Facts::memberBytes).ifPresent(this::grown);
         return wait.more();

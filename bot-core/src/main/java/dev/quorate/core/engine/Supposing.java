@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Makes the looks of a fire drill from a real one. Only processes and data differ: units, settings, tools and free
-/// space stay as they were seen, because they decide whether a repair would work. Pure.
+/// Derives simulated failures from a real observation, for [FireDrill]. Only processes and data differ: units,
+/// settings, tools and free space stay as they were seen, because they decide whether a repair would work. Pure.
 record Supposing(ClusterState seen, ClusterHealth.Clear health) {
     /// The member is down and has lost its data. If it led, another one leads.
     ClusterState wiped(Member member) {
@@ -133,7 +133,7 @@ record Supposing(ClusterState seen, ClusterHealth.Clear health) {
         return new HostView.Reached(host.address(), host.evidence(), facts);
     }
 
-    /// A unit that is really in trouble stays so, with the cause that it shows.
+    /// A unit that has really failed stays so, with the cause that it shows.
     private static HostView.UnitFacts stopped(HostView.UnitFacts unit) {
         return !unit.activeState().equals("active") && !unit.running()
                 ? unit

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Decides when and how to report the progress of a transfer. A short one is not reported. A longer one is reported
-/// often enough to show that it moves, and seldom enough to keep the record small.
+/// often enough to show that it moves, and seldom enough to keep the audit record small.
 final class TransferReport {
     private static final Duration FIRST = Duration.ofSeconds(5);
     private static final Duration OFTEN = Duration.ofSeconds(10);

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// Tries the needs of a running plan's remaining steps again: before its first change, since the approval may have
 /// taken minutes, and before its first step that cannot be undone.
 final class TrialGate {
-    /// A trial that is younger than this stands for the point of no return, too.
+    /// A preflight check that is younger than this stands for the point of no return, too.
     private static final Duration FRESH = Duration.ofSeconds(3);
 
     private final Plan plan;
@@ -29,7 +29,7 @@ final class TrialGate {
         this.clock = clock;
     }
 
-    /// Whether a trial must come before this step.
+    /// Whether a preflight check must come before this step.
     boolean isDue(Progress progress, Mark mark) {
         return !mark.isBack()
                 && !plan.bringsBack(mark.step())

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Turns the hosts that somebody typed into the names that a look has for them.
+/// Turns the hosts that somebody typed into the names that an observation has for them.
 public record TypedNames(HostNames names, ClusterState seen) {
     Map<String, Ask.Argument> in(Map<String, Ask.Argument> slots) throws InterruptedException {
         var meant = new HashMap<String, Ask.Argument>();

@@ -111,8 +111,8 @@ record Votes(
         expiry.ifClockJumped(() -> askAgain("my clock jumped, as it does when a machine is resumed from a snapshot"));
     }
 
-    /// Drops the approvals of all waiting plans. Whoever gave one may have denied the plan in a part of the record that
-    /// is lost.
+    /// Drops the approvals of all waiting plans. Whoever gave one may have denied the plan in a part of the audit
+    /// record that is lost.
     ///
     /// - `what`: a clause that says what has happened since the votes
     synchronized void askAgain(String what) {

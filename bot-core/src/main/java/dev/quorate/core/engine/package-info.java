@@ -1,5 +1,4 @@
-/// The engine: receives messages, observes, posts plans, runs permitted ones and recovers after a crash. It is the
-/// only package of the core with effects; decisions belong to the packages below it.
+/// Assembles the engine from the packages below it, and handles messages on a standby bot.
 @NullMarked
 package dev.quorate.core.engine;
 

@@ -7,7 +7,7 @@ import java.util.List;
 /// An event of one incident. The store keeps these as they are, so a record here never changes its components.
 public sealed interface IncidentEvent {
 
-    /// - `cluster`: empty if the bot has lost sight of several clusters at once; `rooms` then has one room
+    /// - `cluster`: empty if the bot has lost contact with several clusters at once; `rooms` then has one room
     /// - `topic`: what the watch's messages are about, such as `members` or `space`
     /// - `since`: when the fault was first seen
     record Opened(String cluster, String topic, List<String> rooms, Instant since) implements IncidentEvent {

@@ -1,6 +1,6 @@
 package dev.quorate.core.incident;
 
-/// How soon somebody must look at a fault. The least urgent comes first.
+/// How soon somebody must attend to a fault. The least urgent comes first.
 public enum Urgency {
     /// The room gets a message, and nobody is called.
     NONE(0),

@@ -1,4 +1,4 @@
-/// An incident as the record has it: its events, and what follows from them. Pure; the watch writes the events.
+/// An incident as the audit record has it: its events, and what follows from them. Pure; the watch writes the events.
 @NullMarked
 package dev.quorate.core.incident;
 

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Polls absent hosts and their endpoints in the background, so that a look through this reader gets their latest
-/// timeout at once. Only silence is reused: whatever has answered a poll is asked directly again.
+/// Polls absent hosts and their endpoints in the background, so that an observation through this reader gets their
+/// latest timeout at once. Only silence is reused: whatever has answered a poll is asked directly again.
 public final class AbsentHosts implements ClusterReader {
     private static final Duration BETWEEN = Duration.ofMillis(250);
 
@@ -34,8 +34,8 @@ public final class AbsentHosts implements ClusterReader {
         this.clock = clock;
     }
 
-    /// Begins to poll those of these hosts that the look has waited for in vain. Simulated time would race ahead with
-    /// each poll, and a timeout costs nothing there.
+    /// Begins to poll those of these hosts that the observation has waited for in vain. Simulated time would race
+    /// ahead with each poll, and a timeout costs nothing there.
     public void startPolling(List<Address> lost, ClusterState seen) {
         if (!clock.isRealTime()) {
             return;
@@ -74,7 +74,7 @@ public final class AbsentHosts implements ClusterReader {
         return hostPolls.values().stream().anyMatch(poll -> poll.silence.isEmpty());
     }
 
-    /// From now on, each look waits for all hosts and endpoints.
+    /// From now on, each observation waits for all hosts and endpoints.
     public void stopPolling() {
         hostPolls.values().forEach(Poll::stop);
         hostPolls.clear();

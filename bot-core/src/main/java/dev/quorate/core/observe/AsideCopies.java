@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads how far the data goes that lies set aside on the hosts. It may be the furthest there is, and clients may have
-/// seen its revisions.
+/// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
+/// and clients may have seen them.
 record AsideCopies(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 

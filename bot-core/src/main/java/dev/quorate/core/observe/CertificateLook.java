@@ -50,7 +50,7 @@ record CertificateLook(ClusterReader cluster, boolean withPorts) {
                 .toList();
     }
 
-    /// etcd logs the bot's visit to its peer port as a rejected connection.
+    /// etcd logs the bot's handshake at its peer port as a rejected connection.
     private HostCertificates withHandshakes(HostCertificates found, HostView host, ClusterState seen) {
         var made = found.connections().and(Use.SERVER, handshake(endpoint(host.address(), seen)));
         return found.with(made.shown().containsKey(Use.PEER) ? made : made.and(Use.PEER, handshake(peerPort(host))));

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Adds to a look what compacting and defragmenting depend on. It needs no login on any host.
+/// Adds to an observation what compacting and defragmenting depend on. It needs no login on any host.
 record DatabaseLook(ClusterReader cluster) {
     private static final Duration METRICS = Duration.ofSeconds(2);
 

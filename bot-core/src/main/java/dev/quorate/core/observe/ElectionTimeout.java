@@ -34,8 +34,8 @@ public record ElectionTimeout(Duration time) {
         return time.multipliedBy(2).plusSeconds(6);
     }
 
-    /// After this wait and a current read, a change that is not visible will never happen. The request may have been
-    /// sent at the end of its deadline, and another bot may look 10 s after it began.
+    /// After this wait and a current read, a change that is not visible will never happen. The request may have
+    /// been sent at the end of its deadline, and another bot may observe the cluster 10 s after it began.
     public Duration forLateCall() {
         return time.multipliedBy(4).plusSeconds(4);
     }

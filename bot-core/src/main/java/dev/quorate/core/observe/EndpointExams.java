@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads at the endpoints what only a diagnosis needs.
+/// Reads from the endpoints what only a diagnosis needs: handshakes, metrics, the reason of a denial.
 record EndpointExams(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the first answer. What is late for it is asked again.
     private static final Duration AT_FIRST = Duration.ofMillis(900);
@@ -72,7 +72,7 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
         return all;
     }
 
-    /// Adds the handshakes that an examined look still lacks.
+    /// Adds the handshakes that an observation with diagnostics still lacks.
     ClusterState withCertificates(ClusterState seen) throws InterruptedException {
         var exam = seen.exam();
         var shaken = each(seen.endpoints(), view -> {
@@ -139,7 +139,7 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
         if (isAway(view, known)) {
             return known;
         }
-        // etcd logs each visit to its peer port as a rejected connection, so the host's files are preferred.
+        // etcd logs each handshake at its peer port as a rejected connection, so the host's files are preferred.
         var peer = seen.unit(endpoint.address()).isPresent() ? known.peerPort() : peerPort(view, seen);
         return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
     }

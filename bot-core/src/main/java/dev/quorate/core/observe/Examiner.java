@@ -8,7 +8,8 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
 import java.util.concurrent.Executors;
 
-/// Adds to a look what may explain a fault. Hosts, ports and endpoints are read side by side, because somebody waits.
+/// Adds to an observation what may explain a fault. Hosts, ports and endpoints are read side by side, because
+/// somebody waits.
 
 record Examiner(ClusterReader cluster, Clock clock) {
 
@@ -16,8 +17,8 @@ record Examiner(ClusterReader cluster, Clock clock) {
         ClusterState in(ClusterState seen) throws InterruptedException;
     }
 
-    /// With `all`, members that seem well are examined too. So they are if another runs and does not serve, since the
-    /// cause may lie with them. `meanwhile` is another reading of the same look.
+    /// With `all`, members that seem healthy are read too. So they are if another runs and does not serve, since
+    /// the cause may lie with them. `meanwhile` adds to the same observation in parallel.
     ClusterState in(ClusterState seen, boolean all, Reading meanwhile) throws InterruptedException {
         var alone = !all && !hasOutsider(seen);
         var well = seen.answered().stream()

@@ -38,7 +38,7 @@ record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
         this(cluster.etcd(), Optional.of(cluster.hosts()), clock);
     }
 
-    /// The same look with the hashes, at the highest revision that any member had.
+    /// The same observation with the hashes, at the highest revision that any member had.
     ClusterState in(ClusterState first) throws InterruptedException {
         var seen = new LaggingVoters(etcd).askAgain(first);
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
@@ -92,7 +92,7 @@ record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
         return told.containsValue(new DataHash.Compacted()) || compactions.count() > 1;
     }
 
-    /// Any later revision includes the writes of the look as well.
+    /// Any later revision also includes the writes that the observation saw.
     private Optional<Long> newest(MemberData one) {
         return etcd.look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current current

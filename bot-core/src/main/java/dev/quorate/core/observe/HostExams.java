@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Reads on the hosts what only a diagnosis needs.
+/// Reads from the hosts what only a diagnosis needs: logs, disks, memory, certificates.
 
 record HostExams(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
-    /// Examines these hosts in parallel. One that the look did not reach, or that does not answer in time, gets no
-    /// entry.
+    /// Reads these hosts in parallel. One that the observation did not reach, or that does not answer in time, gets
+    /// no entry.
     Map<Address, HostExam> of(List<Address> hosts, ClusterState seen) throws InterruptedException {
         return of(hosts, seen, DEADLINE);
     }

@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Translates between the names in a cluster's configuration and those that its members advertise. Looks, plans and
-/// messages know a host only as the members call it, so they compare addresses with `equals`. Connections are made
-/// only to the configured names, which the pinned keys and the certificates are for.
+/// Translates between the names in a cluster's configuration and those that its members advertise. Observations,
+/// plans and notices know a host only as the members call it, so they compare addresses with `equals`. Connections
+/// are made only to the configured names, which the pinned keys and the certificates are for.
 public final class HostNames {
     private static final Duration RESOLVING = Duration.ofSeconds(1);
 
@@ -85,7 +85,8 @@ public final class HostNames {
         planned.remove(Thread.currentThread());
     }
 
-    /// Learns from a look at all hosts that was taken with `asked`. Returns whether that look has outdated names.
+    /// Learns from an observation of all hosts that was taken with `asked`. Returns whether that observation has
+    /// outdated names.
     boolean learn(Inventory asked, ClusterState seen) throws InterruptedException {
         var old = table;
         if (resolver.isEmpty() || !old.inventory().equals(asked)) {

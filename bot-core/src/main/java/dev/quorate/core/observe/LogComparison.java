@@ -13,8 +13,8 @@ import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Looks for a stopped member's last write in the Raft logs of the healthy voters. Unlike a question about a key, this
-/// finds another history after a compaction too, and for a key that both have written at the same revision.
+/// Searches for a stopped member's last write in the Raft logs of the healthy voters. Unlike a question about a key,
+/// this finds another history after a compaction too, and for a key that both have written at the same revision.
 ///
 /// An equal entry proves nothing. Where rolled-back members use a term again, Raft takes the two logs for one and goes
 /// on replicating, although earlier entries differ.

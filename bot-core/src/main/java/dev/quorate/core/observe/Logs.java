@@ -14,7 +14,7 @@ import java.util.Optional;
 record Logs(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
-    /// Adds to the look the end of each stopped member's log.
+    /// Adds to the observation the end of each stopped member's log.
     ClusterState in(ClusterState seen) throws InterruptedException {
         if (seen.hosts().stream().noneMatch(host -> stopped(host).isPresent())) {
             return seen;
@@ -24,12 +24,13 @@ record Logs(HostReader hosts) {
         return new ClusterState(seen.name(), seen.at(), seen.endpoints(), views, seen.snapshots(), seen.hashes());
     }
 
-    /// The same look, with the end of the log on this one host, if its member is stopped and the log can be read.
+    /// The same observation, with the end of the log on this one host, if its member is stopped and the log can be
+    /// read.
     ClusterState on(Address host, ClusterState seen) {
         return seen.host(host).map(view -> seen.with(withEndIfRead(view))).orElse(seen);
     }
 
-    /// An etcd in a crash loop may have been started again since the look. Its log is then read as it is.
+    /// An etcd in a crash loop may have been started again since the observation. Its log is then read as it is.
     private HostView withEndIfRead(HostView view) {
         return stopped(view)
                 .flatMap(data -> read(view, data).or(() -> readInUse(view, data)))
@@ -57,8 +58,8 @@ record Logs(HostReader hosts) {
                 .filter(data -> data.wal().isPresent());
     }
 
-    /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this looks at
-    /// the host again: a member that is neither up nor readable counts as lost.
+    /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this
+    /// observes the host again: a member that is neither up nor readable counts as lost.
     private HostView withEnd(HostView view, HostView.DataDirectory data) {
         return read(view, data).orElseGet(() -> hosts.look(view.address(), Optional.empty(), DEADLINE));
     }

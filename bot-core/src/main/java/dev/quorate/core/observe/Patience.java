@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService threads) {
 
     enum Mode {
-        /// A plan or a step rests on the look.
+        /// A plan or a step rests on the observation.
         DECISION,
         /// Somebody waits for an answer, and nothing is changed. If etcd and SSH are both silent, those two timeouts
         /// count as the first and the second.
@@ -138,7 +138,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
         return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
     }
 
-    /// A visit that is under way while the endpoints are asked.
+    /// The read of a host, which is under way while the endpoints are asked.
     record Visit(Address host, Optional<HostFocus> focus, boolean brief, Future<HostView> view) {}
 
     Visit visit(Address host, Optional<HostFocus> focus) {
@@ -148,7 +148,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
                 host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
     }
 
-    /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.
+    /// Waits for the hosts. One that was not reached in time, although its endpoint shows life, is read again.
     List<HostView> end(List<Visit> visits, List<EndpointView> endpoints) throws InterruptedException {
         return BatchRunner.mapAtOnce(visits, visit -> end(visit, endpoints));
     }

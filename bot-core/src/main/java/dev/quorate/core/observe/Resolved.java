@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// What the resolver answered, and what follows from that for two names. Pure.
+/// The answers of the resolver, and what they say about two names. Pure.
 public record Resolved(Map<Address, Set<Address>> addresses) {
     static final Resolved NOTHING = new Resolved(Map.of());
 

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Remembers which endpoints and hosts of one cluster have lately let a patient look wait in vain. They are still asked
-/// at every look, but once and briefly. This decides only how long a look waits, never what it reports.
+/// Remembers which endpoints and hosts of one cluster have lately missed their full deadline. They are still asked at
+/// every observation, but once and briefly. This decides only how long an observation waits, never what it reports.
 public final class Silences {
-    /// After this time they get the full patience again.
+    /// After this time they get the full deadline again.
     private static final Duration KEPT = Duration.ofMinutes(1);
 
     final Of<Url> endpoints = new Of<>();

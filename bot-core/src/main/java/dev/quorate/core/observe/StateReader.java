@@ -30,8 +30,8 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
                 : seen;
     }
 
-    /// Members can be too busy for both deadlines and still serve. So before a look says "without quorum" of a
-    /// majority whose etcd is seen to run, these members get one long deadline.
+    /// Members can be too busy for both deadlines and still serve. So before an observation says "without quorum"
+    /// of a majority whose etcd is seen to run, these members get one long deadline.
     private boolean isMajorityOnlySlow(ClusterState seen) throws InterruptedException {
         var late = seen.endpoints().stream()
                 .filter(view ->
@@ -78,7 +78,7 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
     }
 
     /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time
-    /// for the read on its handshakes, so one such look does not prove that the quorum is lost.
+    /// for the read on its handshakes, so one such observation does not prove that the quorum is lost.
     private static boolean hasLeaderWithoutReads(ClusterState seen) {
         return seen.mayBeElecting()
                 && 2
@@ -110,7 +110,7 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
                 fresh.snapshots());
     }
 
-    /// `known`: the hosts as they were seen before, for a look that does not visit them all.
+    /// `known`: the hosts as they were seen before, for an observation that does not read them all.
     ClusterState readUntilStable(List<HostFocus> focus, Set<Address> visited, List<HostView> known)
             throws InterruptedException {
         var begun = clock.elapsed();

@@ -30,17 +30,18 @@ record StoredData(ClusterReader cluster, Clock clock) {
     /// that was committed before the first.
     private static final int ASKS = 2;
 
-    /// Adds the stored data of all hosts to the look.
+    /// Adds the stored data of all hosts to the observation.
     ClusterState in(ClusterState seen) throws InterruptedException {
         return in(seen, new InUse(cluster.hosts()));
     }
 
-    /// Like `in`. Without a quorum it also tells where the logs of running members end, which decides an election.
+    /// Like `addAll`. Without a quorum it also tells where the logs of running members end, which decides an
+    /// election.
     ClusterState forElection(ClusterState seen) throws InterruptedException {
         return in(seen, new InUse(cluster.hosts(), true));
     }
 
-    /// Like `forElection`, for a look that may have the databases of running members without their logs.
+    /// Like `addForElection`, for an observation that may have the databases of running members without their logs.
     ClusterState anewForElection(ClusterState seen) throws InterruptedException {
         var unread = seen;
         for (var host : seen.hosts()) {
@@ -97,7 +98,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
                                 .isPresent());
     }
 
-    /// Adds the stored data of one host to the look.
+    /// Adds the stored data of one host to the observation.
     ClusterState on(Address host, ClusterState seen) {
         return compared(List.of(host), new InUse(cluster.hosts()).on(host, new Logs(cluster.hosts()).on(host, seen)));
     }

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Tries the needs of plans on the real hosts and at etcd, changing nothing: one visit to each host, all in parallel.
+/// Runs preflight checks: tries what plans need on the real hosts and at etcd, and changes nothing. It takes one SSH
+/// session for each host, all in parallel.
 public record Trials(EtcdReader etcd, HostReader hosts) {
     /// Enough to start a container for a tool.
     private static final Duration HOST = Duration.ofSeconds(20);
@@ -28,8 +29,8 @@ public record Trials(EtcdReader etcd, HostReader hosts) {
         return of(List.of(new Trial(plan, first, seen))).getFirst();
     }
 
-    /// Returns the result of each trial, and tries only once what they share. Whatever stands in the way is tried a
-    /// second time, so that one lost packet refuses no plan.
+    /// Returns the result of each preflight check, and tries only once what they share. Whatever stands in the way
+    /// is tried a second time, so that one lost packet refuses no plan.
     public List<Readiness> of(List<Trial> trials) throws InterruptedException {
         var results =
                 probe(trials.stream().flatMap(trial -> trial.probes().stream()).toList());
@@ -77,7 +78,7 @@ public record Trials(EtcdReader etcd, HostReader hosts) {
         return results;
     }
 
-    /// Reads each snapshot through, once. A drill may suppose a snapshot that is not there.
+    /// Reads each snapshot through, once. `quorate check` may plan with a snapshot that does not exist.
     private List<Snapshot> damaged(List<Trial> trials) {
         return trials.stream()
                 .flatMap(trial -> trial.snapshot().stream())

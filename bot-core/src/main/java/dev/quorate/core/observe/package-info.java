@@ -1,4 +1,4 @@
-/// Looks at a cluster and its hosts through the ports, and changes nothing.
+/// Observes a cluster and its hosts through the ports, and changes nothing.
 @NullMarked
 package dev.quorate.core.observe;
 

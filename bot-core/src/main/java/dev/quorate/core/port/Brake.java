@@ -2,7 +2,7 @@ package dev.quorate.core.port;
 
 import java.io.IOException;
 
-/// Lets long work in the background be broken off. The work asks it several times a second.
+/// Cancels long work in the background. The work checks it several times a second.
 public interface Brake {
     Brake NEVER = () -> {};
 

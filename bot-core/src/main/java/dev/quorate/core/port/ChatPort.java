@@ -118,8 +118,7 @@ public interface ChatPort {
         void collect();
 
         /// Sends a message of the watch that the outbox could not take. Returns immediately. The message waits in
-        /// memory, so
-        /// it ends with the process.
+        /// memory, so it ends with the process.
         void tellUnstored(Place place, Notice.Incident incident);
     }
 }

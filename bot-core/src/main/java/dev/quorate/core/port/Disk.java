@@ -1,11 +1,11 @@
 package dev.quorate.core.port;
 
-/// The disk on which the bot keeps what it must not lose: its record and the snapshots of the clusters.
+/// The disk on which the bot keeps what it must not lose: its audit record and the snapshots of the clusters.
 public interface Disk {
     /// For a bot that keeps nothing on a disk.
     Disk ENDLESS = () -> new Room("memory", Long.MAX_VALUE, Long.MAX_VALUE);
 
-    /// Returns the current disk space. Throws JournalException if it is unavailable; nothing is started then either.
+    /// Returns the current disk space. Throws StoreException if it is unavailable; nothing is started then either.
     Room room();
 
     /// - `where`: the directory, as shown to people

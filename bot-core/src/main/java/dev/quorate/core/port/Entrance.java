@@ -2,7 +2,7 @@ package dev.quorate.core.port;
 
 import java.time.Duration;
 
-/// The way into the web page.
+/// Creates sign-in links for the web page.
 public interface Entrance {
 
     /// How long a link can be used.

@@ -23,12 +23,12 @@ public interface EtcdReader {
     /// Never throws because of the endpoint; returns within the deadline.
     EndpointView look(Url endpoint, Duration deadline);
 
-    /// Like `look`, for whoever looks every few seconds. It may keep its connection, and puts nothing into etcd's log
-    /// while no alarm is raised.
+    /// Like `observe`, for callers that poll every few seconds. It may keep its connection, and puts nothing into
+    /// etcd's log while no alarm is raised.
     EndpointView glance(Url endpoint, Duration deadline);
 
-    /// Runs the listener whenever the other side breaks or closes a connection that `glance` keeps. It must not block,
-    /// and replaces the one before. A reader that keeps no connections never runs it.
+    /// Runs the listener whenever the other side breaks or closes a connection that `poll` keeps. It must not
+    /// block, and replaces the one before. A reader that keeps no connections never runs it.
     default void onDisconnect(Runnable listener) {}
 
     /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries

@@ -11,12 +11,12 @@ public interface HostPort extends HostReader {
     /// Executes the action once. A lost connection or a timeout is Unknown; an exit code is Done or Refused.
     Outcome act(Action.OnHost action, Duration deadline);
 
-    /// Executes the action once, then looks at the host in the same visit. The look is optional: if it is
-    /// missing, or the outcome is not Done, the caller takes its own. It may reuse from the previous look what
-    /// our actions never change: the host's clock, its free space, the program's version.
+    /// Executes the action once, then observes the host in the same SSH session. The view is optional: if it is
+    /// missing, or the outcome is not Done, the caller observes the host itself. It may reuse from the previous
+    /// observation what our actions never change: the host's clock, its free space, the program's version.
     Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline);
 
-    /// The outcome of an action, and the look that the same visit took after it.
+    /// The outcome of an action, and the view of the host right after it.
     record Acted(Outcome outcome, Optional<HostView> view) {
         public static Acted blindly(Outcome outcome) {
             return new Acted(outcome, Optional.empty());

@@ -18,17 +18,17 @@ import java.util.function.Consumer;
 
 /// Reads the hosts of one cluster over SSH, and leaves them as they were.
 public interface HostReader {
-    /// Collects everything a plan must know about a host, in one visit. The unit and the data directory come from
-    /// `focus` if present, and are discovered otherwise. Never throws because of the host; returns within the
+    /// Collects everything a plan must know about a host, in one SSH session. The unit and the data directory come
+    /// from `focus` if present, and are discovered otherwise. Never throws because of the host; returns within the
     /// deadline.
     HostView look(Address host, Optional<HostFocus> focus, Duration deadline);
 
-    /// Reads in one visit what may explain a fault of the etcd that this look found. Changes nothing, never throws
+    /// Reads in one SSH session what may explain a fault of the etcd in this view. Changes nothing, never throws
     /// because of the host, and returns within the deadline; empty if the host did not answer.
     Optional<HostExam> examine(HostView.Reached host, Duration deadline);
 
-    /// Reads the certificate files of the etcd that this look found. It calls `peers` from there with a new peer
-    /// certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the
+    /// Reads the certificate files of the etcd that this observation found. It calls `peers` from there with a new
+    /// peer certificate, and with `callsItself` that etcd's own ports. Empty if the host did not answer within the
     /// deadline, or its settings name no certificate. Changes nothing.
     default Optional<HostCertificates> readCertificates(
             HostView.Reached host, List<Url> peers, boolean callsItself, Duration deadline) {
@@ -57,8 +57,8 @@ public interface HostReader {
     /// later.
     void readAhead(Address host, String dataDirectory, Duration deadline);
 
-    /// Tries these needs of the host in one visit, and leaves nothing behind. Never throws because of the host;
-    /// returns within the deadline.
+    /// Tries these needs of the host in one SSH session, and leaves nothing behind. Never throws because of the
+    /// host; returns within the deadline.
     Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline);
 
     /// Follows the unit's journal from this moment on. Each line arrives once, redacted and with control

@@ -7,7 +7,7 @@ import java.util.List;
 /// Stores incoming chat messages before they are acknowledged. A chat redelivers unacknowledged messages, and a
 /// message delivered twice must take effect only once.
 ///
-/// Every call can throw JournalException, because the inbox shares the journal's store.
+/// Every call can throw StoreException, because the inbox shares the audit record's store.
 public interface Inbox {
     /// How long a delivery is remembered. No chat redelivers after that long, and the message would be stale anyway.
     Duration REMEMBERED = Duration.ofDays(7);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// The incidents in the durable record. Their events are sealed in one chain with those of the runs. Every call can
-/// throw JournalException.
+/// throw StoreException.
 public interface IncidentJournal {
 
     /// For a store that keeps no incidents.

@@ -11,7 +11,7 @@ import java.util.List;
 /// The durable record. When `append` returns, the event survives a power cut. When it throws, nothing that depends on
 /// the event may be done.
 public interface Journal {
-    /// Appends after the given sequence (0 for the first event of a run). Throws JournalException if another event is
+    /// Appends after the given sequence (0 for the first event of a run). Throws StoreException if another event is
     /// already in that position, so that two executors of one run cannot both continue.
     ///
     /// The outbox entries are stored if and only if the event is, so that the chats report exactly what happened.
@@ -19,7 +19,7 @@ public interface Journal {
 
     /// Makes the outbox entries about a newly recorded event, for chats that can be unreachable.
     interface Notices {
-        /// - `sealed`: the record's checkpoint including the event; EMPTY in a journal that has no hashes
+        /// - `sealed`: the checkpoint including the event; EMPTY in an audit record that has no hashes
         List<Outbox.Outgoing> about(Checkpoint sealed);
     }
 

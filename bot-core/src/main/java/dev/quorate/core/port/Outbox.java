@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The notices waiting for chats that can be unreachable. Each is stored before it is sent, and stays until its chat
-/// has it. The notices of a run's event are written together with that event (Journal.append).
+/// has it. The notices of a run's event are written together with that event, by [Journal#append].
 ///
-/// Every call can throw JournalException, because the outbox shares the journal's store.
+/// Every call can throw StoreException, because the outbox shares the audit record's store.
 public interface Outbox {
     /// A notice and where it goes.
     record Outgoing(Place place, Notice notice) {}
@@ -31,7 +31,7 @@ public interface Outbox {
     /// Drops this chat's oldest entries beyond `atMost`. With many readers, none of them can mark an entry delivered.
     void keepNewest(String chat, int atMost);
 
-    /// Returns the metadata that `delivered` stored for this chat under the key.
+    /// Returns the metadata that `markDelivered` stored for this chat under the key.
     Optional<String> metadata(String chat, String key);
 
     /// Whether this bot is currently the one to deliver the entries; another may have taken over while it was stalled.

@@ -37,7 +37,7 @@ public interface People {
             this(chat, id, by, Optional.empty());
         }
 
-        /// Parses the output of `words`.
+        /// Parses the output of `describe`.
         public static Account of(String chat, String words) {
             var mask = words.lastIndexOf(Vote.SAID_BY);
             if (mask >= 0) {

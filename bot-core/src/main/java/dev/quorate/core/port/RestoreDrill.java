@@ -14,10 +14,10 @@ public interface RestoreDrill {
     /// Reads the file through. Returns what is wrong with it, as a clause.
     Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException;
 
-    /// Counts the keys of a snapshot without `damage`, and needs no etcd for it. Empty if they cannot be counted.
+    /// Counts the keys of an undamaged snapshot, and needs no etcd for it. Empty if they cannot be counted.
     Optional<KeyCount> keys(Snapshot snapshot, Brake brake) throws IOException;
 
-    /// Restores a snapshot without `damage`, starts it and asks it. Leaves no process and no copy behind.
+    /// Restores an undamaged snapshot, starts it and asks it. Leaves no process and no copy behind.
     /// `hashAt` is the revision at which the restored data is hashed; 0 for no hash.
     Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException;
 

@@ -15,10 +15,10 @@ public interface SecondPlace {
     /// Returns false, and keeps nothing, if the file does not have the snapshot's checksum any more.
     boolean put(Snapshot snapshot, Brake brake) throws IOException;
 
-    /// Replaces what the place says of a copy.
+    /// Replaces the metadata of a copy.
     void describe(Snapshot snapshot, Brake brake) throws IOException;
 
-    /// Returns what the place says of its copies. Of very many it returns the newest, and those named in `wanted`.
+    /// Returns the metadata of the copies. Of very many it returns the newest, and those named in `wanted`.
     List<Listed> list(Set<String> wanted, Brake brake) throws IOException;
 
     default List<Snapshot> list(Brake brake) throws IOException {
@@ -30,7 +30,7 @@ public interface SecondPlace {
     /// - `version`: changes when the copy does
     record Listed(Snapshot snapshot, long storedBytes, String version) {}
 
-    /// The place works, and what it has is of no use.
+    /// The storage works, but the copy in it is unusable.
     final class DamagedCopy extends IOException {
         private static final long serialVersionUID = 1;
 

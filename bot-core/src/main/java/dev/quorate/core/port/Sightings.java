@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Sighting;
 import java.util.Optional;
 
 /// Remembers across restarts how far each cluster's data went when this bot last saw it. It is a best-effort aid next
-/// to the record: a sighting that cannot be stored is simply missing, and nothing waits for it.
+/// to the audit record: a sighting that cannot be stored is simply missing, and nothing waits for it.
 public interface Sightings {
     Sightings NONE = new Sightings() {
         @Override

@@ -5,8 +5,8 @@ import dev.quorate.core.run.Slice;
 import java.io.InputStream;
 import java.util.Optional;
 
-/// Stores host output that is too long for the record, in this bot's local files. Each line is redacted and escaped
-/// before it gets here.
+/// Stores host output that is too long for the audit record, in this bot's local files. Each line is redacted and
+/// escaped before it gets here.
 public interface Spool {
     /// Stores nothing and only counts the lines.
     Spool NONE = new NoSpool();

@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-/// Holds all that survives the process: the record, the outbox, the inbox, their disk, the hosts' surplus output, and
-/// how far each cluster's data went.
+/// Holds all that survives the process: the audit record, the outbox, the inbox, their disk, the hosts' surplus
+/// output, and how far each cluster's data went.
 public record Store(
         Journal journal,
         Outbox outbox,

@@ -6,7 +6,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The way to etcd's API through SSH. Its connections exist only inside this process: no local port is opened, so
+/// A tunnel to etcd's API through SSH. Its connections exist only inside this process: no local port is opened, so
 /// nobody else on the bot's machine can use them. Thread-safe.
 public interface Tunnel extends AutoCloseable {
     /// Returns what the far end connects to for this endpoint. The member's certificate must be for that name.
@@ -19,14 +19,14 @@ public interface Tunnel extends AutoCloseable {
     /// Connects to the endpoint. If the member or its host is at fault, throws what a direct connection would throw.
     Socket open(Url endpoint, Duration deadline) throws IOException;
 
-    /// Says in one clause why the way is at fault, if it is. Asked after an endpoint was silent, because a jump host
-    /// that hangs looks like a member that hangs. It may take some seconds.
+    /// Says in one clause why the tunnel is at fault, if it is. Asked after an endpoint was silent, because a jump
+    /// host that hangs looks like a member that hangs. It may take some seconds.
     Optional<String> trouble(Url endpoint);
 
     @Override
     void close();
 
-    /// The way is closed. Nothing was sent, and nothing is known about the member.
+    /// The tunnel is closed. Nothing was sent, and nothing is known about the member.
     final class Closed extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -3,8 +3,8 @@ package dev.quorate.core.port;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The recipients of the record's checkpoint at the end of each run, besides that run's rooms. Somebody who can change
-/// the store cannot change these copies.
+/// The recipients of the audit record's checkpoint at the end of each run, besides that run's rooms. Somebody who can
+/// change the store cannot change these copies.
 ///
 /// - `rooms`: as the configuration writes them (`slack:C024BE91L`)
 /// - `log`: takes one line for an external log; returns quickly, and reports a lost line itself

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Knows what the common alerts on etcd claim, and holds that against what the watch sees.
+/// Knows what the common alerts on etcd claim, and compares that with what the watch observes.
 final class AlertText {
 
     static final String SOURCE = "Prometheus";
@@ -70,7 +70,7 @@ final class AlertText {
         return OF_MEMBERS.matcher(name).find() ? Topic.MEMBERS : OTHER;
     }
 
-    /// Adds the alerts to a report that bears them out, above its causes.
+    /// Adds the alerts to a report that confirms them, above its causes.
     static Report beside(Report report, List<Firing> alerts) {
         if (alerts.isEmpty()) {
             return report;

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// Takes alerts, to check them against etcd before anybody is told.
 public interface Alerts {
 
-    /// Stores the alerts, and returns before any cluster is looked at. Throws JournalException if the store fails; the
+    /// Stores the alerts, and returns before any cluster is observed. Throws StoreException if the store fails; the
     /// sender should then try again.
     ///
     /// - `cluster`: the cluster that the sender has named, as in the webhook's address; else the labels must tell

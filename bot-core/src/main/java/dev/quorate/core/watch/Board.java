@@ -17,6 +17,6 @@ public interface Board {
                 .findFirst();
     }
 
-    /// How long the look that is most overdue has been due.
+    /// How late the most overdue poll is.
     Duration lag();
 }

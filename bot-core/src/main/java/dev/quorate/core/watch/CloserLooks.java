@@ -23,13 +23,12 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks at the hosts of one cluster beside its glances, so that a host that hangs holds back neither a call nor the
-/// next
-/// glance. One thread calls it.
+/// Observes one cluster with its hosts in the background, so that a host that hangs delays neither a call nor the
+/// next poll. One thread calls it.
 final class CloserLooks {
     private static final Logger LOG = LoggerFactory.getLogger(CloserLooks.class);
 
-    /// A look fits every sight with the same situation.
+    /// An observation can be reused for every poll with the same situation.
     private record Situation(boolean serves, Set<String> down, Set<String> losses, List<OpenRun.State> runs) {
         static Situation of(Sight poll) {
             return new Situation(
@@ -73,9 +72,8 @@ final class CloserLooks {
         return begun.isPresent() && !hasHadItsRound;
     }
 
-    /// Waits for `first` if the look begins now, else for `further`. Empty if it takes longer, fails, or has to wait
-    /// for its
-    /// turn.
+    /// Waits for `first` if the observation begins now, else for `further`. Empty if it takes longer, fails, or has
+    /// to wait for its turn.
     Optional<ClusterState> await(Sight poll, Duration first, Duration further) throws InterruptedException {
         var situation = Situation.of(poll);
         var isNew = begun.filter(look -> look.situation.equals(situation)).isEmpty();
@@ -129,8 +127,8 @@ final class CloserLooks {
                 new Examination(look.exam().hosts(), vitals, around.runs().apply(look.name()), history.past()));
     }
 
-    /// Takes the older of the watch's samples, since the newer one may be seconds old. The closer look does not wait
-    /// for the metrics of a member that is late.
+    /// Takes the older of the watch's samples, since the newer one may be seconds old. The background observation
+    /// does not wait for the metrics of a member that is late.
     private static Vitals together(Vitals known, Vitals read) {
         if (known.samples().isEmpty()) {
             return read;

@@ -16,8 +16,8 @@ import java.util.Optional;
 /// One cluster as the watch has last seen it.
 ///
 /// - `speaks`: whether its findings are told in its rooms
-/// - `seen`: empty before the first look. It has the endpoints with their certificates and metrics, the snapshots and
-///   the open runs, and no hosts.
+/// - `seen`: empty before the first observation. It has the endpoints with their certificates and metrics, the
+///   snapshots and the open runs, and no hosts.
 /// - `headline`: the first line of `health`
 /// - `advice`: with the causes on the hosts, once those were read
 public record ClusterView(
@@ -33,7 +33,7 @@ public record ClusterView(
     public enum State {
         /// Clients get no answer, or cannot write.
         DOWN,
-        /// The bot cannot see the cluster, or has not looked yet.
+        /// The bot cannot see the cluster, or has not observed it yet.
         UNKNOWN,
         /// It serves, and a member is down or a finding matters. Warnings about snapshots do not count.
         DEGRADED,

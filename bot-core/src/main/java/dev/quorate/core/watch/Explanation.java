@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// The words for a trouble.
+/// The report that explains a fault.
 ///
 /// - `marks`: the faults that they tell of
 /// - `isComplete`: false if the search for the cause is still under way

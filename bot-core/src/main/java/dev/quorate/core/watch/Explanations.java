@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the cause of one cluster's trouble.
+/// Finds the cause of one cluster's fault.
 final class Explanations {
 
     private final ClusterReader cluster;
@@ -55,7 +55,7 @@ final class Explanations {
                         new Advisor(around.planners().apply(cluster.inventory()), poll.seen()).on(poll.findings()));
     }
 
-    /// Empty if the closer look does not bear the trouble out, or is worth waiting for.
+    /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
     Optional<Explanation> of(Incidents.Question question, Sight poll) throws InterruptedException {
         var own = about(question.topic(), poll.findings());
         // The hosts know nothing of snapshots.
@@ -78,7 +78,7 @@ final class Explanations {
             return Optional.of(Explanation.of(question.fault(), report).advising(report.rows()));
         }
         var wait = every.multipliedBy(3).dividedBy(10);
-        // A timeout may come from members that are only slow, which the closer look finds out.
+        // A timeout may come from members that are only slow, which the observation of the hosts finds out.
         var isCertain = question.news().stream().anyMatch(Marks::isLostData)
                 || (question.news().stream().anyMatch(Marks::isOutage)
                         && poll.silent(EndpointView.Silence.TIMEOUT).isEmpty());
@@ -130,7 +130,7 @@ final class Explanations {
                 .advising(found.rows()));
     }
 
-    /// Clients may have written the revision up again since the glance. And a diagnosis puts all that it finds on the
+    /// Clients may have written the revision up again since the poll. And a diagnosis puts all that it finds on the
     /// hosts of an open plan down to that plan.
     private static List<Finding> findHiddenLosses(Sight poll, ClusterState seen) {
         var onOwnHosts = (poll.planned().down().isEmpty() || poll.planned().lostWrites())

@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// - `host`: the configured host that it names; else empty
 /// - `heard`: when it was last sent
-/// - `confirmed`: the watch has seen trouble of its kind. An alert outlasts its cause by minutes, and must not be
+/// - `confirmed`: the watch has seen a fault of its kind. An alert outlasts its cause by minutes, and must not be
 ///   called false then.
 /// - `aboutEtcd`: only such an alert is judged. Rows of older releases lack it.
 record Firing(

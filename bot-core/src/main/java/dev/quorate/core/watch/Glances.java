@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the cheap looks at one cluster. Metrics, certificates and findings are renewed only from time to time, and
+/// Polls the endpoints of one cluster. Metrics, certificates and findings are renewed only from time to time, and
 /// whenever something has changed.
 final class Glances {
 
@@ -74,7 +74,7 @@ final class Glances {
     Sight next(boolean fresh, boolean isSuspect) throws InterruptedException {
         var hadLost = hasLost();
         var result = take(fresh, isSuspect);
-        // Another look that overlapped this one may have stored a later revision.
+        // Another observation that overlapped this one may have stored a later revision.
         return (hasLost() && !hadLost) ? take(false, true) : result;
     }
 
@@ -108,7 +108,7 @@ final class Glances {
         var runs = around.runs().apply(polled.name());
         var signs = signs(polled, runs);
         var now = around.clock().elapsed();
-        // Only some looks are stored, so the stored revision may be lower than both.
+        // Only some observations are stored, so the stored revision may be lower than both.
         var higher = revisions.findHigher(polled).map(this::withPast);
         var changed = higher.isPresent()
                 || last.filter(before -> !before.signs().equals(signs)).isPresent();

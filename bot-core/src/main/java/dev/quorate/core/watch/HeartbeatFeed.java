@@ -56,8 +56,8 @@ final class HeartbeatFeed {
         return now.isPresent() ? Collections.min(List.of(common.every(), receiver.interval())) : receiver.interval();
     }
 
-    /// Returns why the watch might miss an outage now. One cluster that is out of sight has its own call, so that
-    /// counts only if all are.
+    /// Returns why the watch might miss an outage now. One cluster that cannot be reached has its own call, so that
+    /// counts only if none can.
     private Optional<String> whyNotObserving() {
         var watched = watches.stream()
                 .filter(watch -> common.settings().speaksOf(watch.name()))

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// The short past of one cluster. Its size is fixed.
+/// The recent history of one cluster. Its size is fixed.
 final class History {
 
     private static final Duration BETWEEN_POINTS = Duration.ofSeconds(30);
@@ -39,11 +39,11 @@ final class History {
     private static final int SLOW_FSYNC_MILLIS = 100;
     private static final int ENOUGH_SYNCS = 5;
 
-    /// Tells which endpoint is dialed, because the name that a look has for it may change.
+    /// Tells which endpoint is dialed, because the name that an observation has for it may change.
     private final UnaryOperator<Url> dialed;
 
     private final Map<Url, Track> tracks = new HashMap<>();
-    /// What the last bot had of the endpoints that this one has not looked at yet.
+    /// What the last bot had of the endpoints that this one has not observed yet.
     private final Map<String, HistoryRows.Member> restored = new HashMap<>();
 
     private final List<Past.Event> events = new ArrayList<>();
@@ -93,7 +93,8 @@ final class History {
         return new HistoryRows(members, List.copyOf(events), leader, alarms, lostQuorum, deletion);
     }
 
-    /// Call it before the first look. Readings that are too old by now, or dated in the future, are left out.
+    /// Call it before the first observation. Readings that are too old by now, or dated in the future, are left
+    /// out.
     synchronized void restore(HistoryRows stored, Instant now) {
         stored.members().forEach((endpoint, member) -> {
             var course = new Past.Course(
@@ -129,7 +130,7 @@ final class History {
         return track;
     }
 
-    /// `sampled`: the look's metrics are new.
+    /// `sampled`: the observation's metrics are new.
     synchronized void note(ClusterState seen, boolean sampled) {
         var asked = seen.endpoints().stream()
                 .map(view -> dialed.apply(view.endpoint()))
@@ -256,7 +257,7 @@ final class History {
         alarms = raised;
     }
 
-    /// Returns the fall, if the look's new metrics show that most keys are gone since the last ones.
+    /// Returns the fall, if the observation's new metrics show that most keys are gone since the last ones.
     synchronized Optional<KeyFall> noteKeys(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return Optional.empty();

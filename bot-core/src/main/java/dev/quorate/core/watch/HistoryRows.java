@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// A cluster's history as the notebook keeps it. The first field of a row says what the row holds.
+/// A cluster's history as the store keeps it. The first field of a row says what the row holds.
 ///
 /// - `members`: by the endpoint that is dialed
 /// - `leader`, `alarms`, `lostQuorum`: as last seen, so that the next bot notes only what has changed since
@@ -29,7 +29,7 @@ record HistoryRows(
         boolean lostQuorum,
         Optional<Past.Deletion> deletion) {
 
-    /// The notebook leaves this character as it is.
+    /// [Notebook] does not escape this character.
     private static final String SEPARATOR = "_";
 
     private static final long NOT_COUNTED = -1;

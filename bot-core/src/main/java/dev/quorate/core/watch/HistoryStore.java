@@ -13,7 +13,7 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the clusters' histories in the notebook, for the next bot. A history is an aid: one that cannot be read or
+/// Keeps the clusters' histories in the store, for the next bot. A history is an aid: one that cannot be read or
 /// written holds nothing up.
 final class HistoryStore {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
@@ -35,7 +35,7 @@ final class HistoryStore {
         this.interval = interval;
     }
 
-    /// Fills the history from the notebook at the first call, and saves it from then on.
+    /// Fills the history from the store at the first call, and saves it from then on.
     void restoreOnce(ClusterName cluster, History history) {
         if (saved.containsKey(cluster)) {
             return;

@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One message in the rooms, as the store remembers it.
+/// One notice in the rooms, as the store remembers it.
 ///
-/// - `began`: when the trouble was first seen; `returned`: when it began the last time, of `times`
+/// - `began`: when the fault was first seen; `returned`: when it began the last time, of `times`
 /// - `ended`: empty while it lasts
 /// - `marks`: what people were called for. Those that have ended since have a prefix
 /// - `what`: its cause as last known, for when it is over
@@ -27,7 +27,7 @@ record IncidentMessage(
         String what,
         String shown) {
 
-    /// A mark for the message's last text, since the edits before it leave only the mildest cause.
+    /// A fault key for the notice's last text, since the edits before it leave only the mildest cause.
     static final String LOST_QUORUM = "lost-quorum";
 
     private static final String ENDED = "ended/";
@@ -55,14 +55,14 @@ record IncidentMessage(
         return ended.isEmpty();
     }
 
-    /// Whether people were called for this mark, and it has lasted since. An alert that etcd does not bear out joins
-    /// any
-    /// open message.
+    /// Whether people were called for this fault, and it has lasted since. An alert that etcd does not confirm
+    /// joins any open notice.
     boolean knows(String mark) {
         return mark.equals(Marks.ONLY_ALERTS) ? isOpen() : marks.contains(mark);
     }
 
-    /// Whether people were called for this mark, and it has ended since. A false alert is not the return of a failure.
+    /// Whether people were called for this fault, and it has ended since. A false alert is not the return of a
+    /// failure.
     boolean knew(String mark) {
         return mark.equals(Marks.ONLY_ALERTS) ? isOnlyAlerts() : marks.contains(ENDED + mark);
     }
@@ -71,7 +71,7 @@ record IncidentMessage(
         return marks.equals(Set.of(Marks.ONLY_ALERTS));
     }
 
-    /// Notes which marks have ended, and forgets those that ended long ago.
+    /// Notes which faults have ended, and forgets those that ended long ago.
     IncidentMessage ending(Predicate<String> isOver, Predicate<String> isLongGone) {
         var left = marks.stream()
                 .filter(mark -> !mark.startsWith(ENDED) || !isLongGone.test(mark.substring(ENDED.length())))
@@ -87,7 +87,7 @@ record IncidentMessage(
         return new IncidentMessage(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
     }
 
-    /// The same trouble in a new message, which no room has yet.
+    /// The same fault in a new notice, which no room has yet.
     IncidentMessage repeatedAs(String newId) {
         return new IncidentMessage(topic, newId, began, returned, times, ended, marks, what, "");
     }

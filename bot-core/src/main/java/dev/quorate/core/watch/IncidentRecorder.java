@@ -23,8 +23,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the open incidents in memory, and writes their events to the record. Unlike a run, an incident does not wait
-/// for the store: an event counts at once, and `store` writes it as soon as that is possible. Any thread may use it.
+/// Keeps the open incidents in memory, and writes their events to the audit record. Unlike a run, an incident does
+/// not wait for the store: an event counts at once, and `flush` writes it as soon as that is possible. Any thread may
+/// use it.
 public final class IncidentRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(IncidentRecorder.class);
 
@@ -52,7 +53,7 @@ public final class IncidentRecorder {
         this.clock = clock;
     }
 
-    /// Whose messages tell of an incident: a cluster's, or a room's for the bot's own network.
+    /// Whose notices tell of an incident: a cluster's, or a room's for the bot's own network.
     static String source(IncidentEvent.Opened opened) {
         return opened.cluster().isEmpty() ? opened.rooms().getFirst() : opened.cluster();
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The words of the watch's messages.
+/// The words of the watch's notices.
 final class IncidentText {
 
     private IncidentText() {}
@@ -61,7 +61,7 @@ final class IncidentText {
         return before + again + "Say `ack` if you are on it.";
     }
 
-    /// What the record and the pager get.
+    /// What the audit record and the pager get.
     static IncidentEvent.Diagnosed diagnosis(Explanation found) {
         var report = found.report();
         var nextStep = found.nextStep().isEmpty()

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Turns the messages about one cluster into events of its incidents. An incident outlasts the messages that replace
-/// each other. Each method compares the message with the record, so a crash between the two is mended at the next
-/// change.
+/// Turns the notices about one cluster into events of its incidents. An incident outlasts the notices that replace
+/// each other. Each method compares the notice with the audit record, so a crash between the two is mended at the
+/// next change.
 ///
 /// - `source`: as in [IncidentRecorder#source]
 /// - `people`: the names of those who are called
@@ -29,7 +29,7 @@ record IncidentTracker(
                 .toList();
     }
 
-    /// Returns the message's incident. Alerts that etcd does not bear out, and the bot's own troubles, are none.
+    /// Returns the notice's incident. Alerts that etcd does not confirm, and the bot's own faults, are none.
     Optional<Incident> note(IncidentMessage message, Trouble fault, Explanation found) {
         if (message.isOnlyAlerts() || message.topic().isAboutBot()) {
             return Optional.empty();

@@ -12,33 +12,33 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Turns the troubles of one cluster, or of the bot's network, into messages: one when a trouble has lasted, edits
-/// while it changes, and a last edit when it is over. Only a new message calls people, and `isNews` is the rule for
-/// that. A call that nobody takes is repeated. Used by one thread.
+/// Turns the faults of one cluster, or of the bot's network, into notices: one when a fault has lasted, edits while
+/// it changes, and a last edit when it is over. Only a new notice calls people, and `isNews` is the rule for that. A
+/// call that nobody takes is repeated. Used by one thread.
 final class Incidents {
 
-    /// Trouble that returns within this time belongs to its old message.
+    /// A fault that returns within this time belongs to its old notice.
     static final Duration SAME_AGAIN = Duration.ofMinutes(15);
     /// People may have read "over" and gone to bed. So if it then stays for this long, they are called again.
     static final Duration BACK_FOR_GOOD = Duration.ofMinutes(5);
 
-    /// Finds the words for a trouble.
+    /// Finds the words for a fault.
     interface Explainer {
-        /// Looks closely. Empty if that does not bear the trouble out, or has to wait.
+        /// Observes the hosts. Empty if that does not confirm the fault, or has to wait.
         Optional<Explanation> explain(Question question) throws InterruptedException;
 
         /// One sentence on how things stand.
         String state(Topic topic);
     }
 
-    /// - `news`: the marks for which people are about to be called; none for an edit
+    /// - `news`: the fault keys for which people are about to be called; none for an edit
     /// - `due`: since when, by the monotonic clock
     record Question(Topic topic, Trouble fault, List<String> news, Duration due) {}
 
-    /// One look. `elapsed` and `at` are its beginning.
+    /// One round of the watch. `elapsed` and `at` are its beginning.
     ///
     /// - `judged`: the topics of which it can tell
-    /// - `muted`: the topics that may not begin a message
+    /// - `muted`: the topics that may not begin a notice
     record Look(
             Map<Topic, Trouble> faults,
             Predicate<Topic> judged,
@@ -46,7 +46,7 @@ final class Incidents {
             Duration elapsed,
             Instant at) {}
 
-    /// What is only known to this process.
+    /// The state of a topic that is kept only in memory.
     private static final class Course {
         private final Suspicion suspicion;
         private Optional<String> explained = Optional.empty();
@@ -69,7 +69,8 @@ final class Incidents {
         this.every = every;
     }
 
-    /// Returns how soon after this look's beginning a mark will have lasted, if that is by the next regular look.
+    /// Returns how soon after this round's beginning a fault will have lasted long enough, if that is by the next
+    /// regular round.
     Optional<Duration> see(Look look) throws InterruptedException {
         messages.storeAgain();
         var topics = new HashSet<>(look.faults().keySet());
@@ -94,9 +95,8 @@ final class Incidents {
         return ripe.stream().min(Duration::compareTo).filter(time -> time.compareTo(every) <= 0);
     }
 
-    /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one that
-    /// ended
-    /// lately must first stay, or a member that flaps would call each time.
+    /// A fault that has lasted is news, unless people were called for it and it has not ended since. A lesser one
+    /// that ended lately must first stay, or a member that flaps would call each time.
     private static boolean isNews(String mark, Optional<IncidentMessage> told, Suspicion suspicion) {
         if (told.filter(old -> old.knows(mark)).isPresent()) {
             return false;
@@ -129,7 +129,7 @@ final class Incidents {
                         || fault.needsHosts()
                         || told.filter(IncidentMessage::isOpen).isPresent())
                 && hasChanged(fault, course, look)) {
-            // Muted trouble is explained too, for the page.
+            // A muted fault is explained too, for the page.
             explain(
                     question,
                     course,
@@ -148,7 +148,7 @@ final class Incidents {
         messages.showOwner(topic);
     }
 
-    /// Edits the message, unless the hosts show a loss of data that is news.
+    /// Edits the notice, unless the hosts show a loss of data that is news.
     private void update(Optional<IncidentMessage> open, Question question, Explanation found, Look look) {
         var showsLoss =
                 found.marks().contains(Marks.DATA_AHEAD) && !look.muted().test(question.topic());
@@ -162,7 +162,7 @@ final class Incidents {
         });
     }
 
-    /// Explaining logs in on hosts, so a cluster that flickers is not explained at every look.
+    /// Explaining logs in on hosts, so a cluster that flickers is not explained at every poll.
     private boolean hasChanged(Trouble fault, Course course, Look look) {
         return course.explained.isEmpty()
                 || (!course.explained.get().equals(signs(fault, look))
@@ -173,7 +173,7 @@ final class Incidents {
                                 .isEmpty());
     }
 
-    /// What the hosts showed during a quiet is looked at again when that ends.
+    /// What the hosts showed during a quiet is observed again when that ends.
     private static String signs(Trouble fault, Look look) {
         return fault.signs() + look.muted().test(Topic.MEMBERS);
     }
@@ -201,7 +201,7 @@ final class Incidents {
                 courses.remove(topic);
             }
         } else if (told.get().isOpen()) {
-            // The bot's network has many looks to wait for after a start.
+            // After a start, the bot's network can be judged only once many clusters were polled.
             var wait = topic.equals(Topic.NETWORK) ? calm.multipliedBy(2) : calm;
             if (look.elapsed().minus(first.elapsed()).compareTo(wait) >= 0) {
                 messages.end(told.get().over(first.at()), explainer.state(topic));

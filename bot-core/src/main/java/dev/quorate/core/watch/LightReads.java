@@ -14,14 +14,15 @@ import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
 
-/// A cluster without the reads that burden its members. Nobody has asked for the watch's looks, so they must not.
+/// A reader without the calls that put load on members. Nobody has asked for the watch's observations, so they must
+/// be harmless.
 record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, Silences silences) implements ClusterReader {
-    /// For a look that finds causes.
+    /// For an observation that finds causes.
     static ClusterReader closely(ClusterReader cluster) {
         return new LightReads(cluster.names(), new Etcd(cluster.etcd(), false), cluster.hosts(), cluster.silences());
     }
 
-    /// For the look of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
+    /// For the poll of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
     static ClusterReader briefly(ClusterReader cluster) {
         return new LightReads(cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new Silences());
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Watches one cluster. One thread calls `round`; any may ask for the view or bring alerts.
+/// Watches one cluster. One thread calls `runRound`; any may ask for the view or bring alerts.
 final class Lookout implements Incidents.Explainer {
 
     /// The schedule tries again within five minutes, and the snapshot takes its time.
@@ -77,7 +77,7 @@ final class Lookout implements Incidents.Explainer {
         return anyNew;
     }
 
-    /// A process that dies breaks its connection, long before the next look is due.
+    /// A process that dies breaks its connection, long before the next observation is due.
     void onDisconnect(Runnable wake) {
         cluster.etcd().onDisconnect(() -> {
             isSuspect.set(true);
@@ -86,7 +86,7 @@ final class Lookout implements Incidents.Explainer {
         });
     }
 
-    /// Whether the bot was too slow for a member at the last look.
+    /// Whether the bot was too slow for a member at the last observation.
     boolean hasMissedMember() {
         return poll.filter(now -> !now.silent(EndpointView.Silence.BOT_LATE).isEmpty())
                 .isPresent();
@@ -110,7 +110,7 @@ final class Lookout implements Incidents.Explainer {
         var clock = common.clock();
         var elapsed = clock.elapsed();
         var fresh = hasNewAlert.getAndSet(false);
-        // Read before the look, so that no alert is judged by a look that is older than it.
+        // Read before the observation, so that no alert is judged by an observation that is older than it.
         var firing = alerts.now();
         var now = poller.next(fresh, isSuspect.getAndSet(false));
         var took = clock.elapsed().minus(elapsed);
@@ -143,7 +143,7 @@ final class Lookout implements Incidents.Explainer {
         return nextRound(due, took, isUnwell);
     }
 
-    /// Who was told of an outage needs no second message on the snapshots that it has cost.
+    /// Who was told of an outage needs no second notice on the snapshots that it has cost.
     private void excuseSnapshotAfterOutage(Map<Topic, Trouble> faults, Duration elapsed) {
         var members = faults.get(Topic.MEMBERS);
         if (members != null
@@ -158,8 +158,8 @@ final class Lookout implements Incidents.Explainer {
         }
     }
 
-    /// While a call is in sight, further looks tell one fault that lasts from two short ones. None may delay the one
-    /// that is `due`.
+    /// While a call is about to be due, extra polls tell one fault that lasts from two short ones. None may delay
+    /// the one that is `due`.
     private Duration nextRound(Optional<Duration> due, Duration took, boolean isUnwell) {
         var every = common.every();
         var soon = every.dividedBy(5);

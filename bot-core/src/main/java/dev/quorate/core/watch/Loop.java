@@ -16,7 +16,7 @@ final class Loop implements Runnable {
     /// Alerts and broken connections bring a round forward, but no closer to the last one.
     private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
 
-    /// A look that is overdue by this much is told. The first ones have their handshakes to make.
+    /// A round that is overdue by this much is reported. The first ones have their handshakes to make.
     private static final Duration LATE = Duration.ofSeconds(30);
 
     private static final Duration LATE_AT_FIRST = Duration.ofMinutes(2);

@@ -2,7 +2,8 @@ package dev.quorate.core.watch;
 
 import java.util.Set;
 
-/// The names under which the store remembers what people were called for. A member that is down has its address.
+/// The keys under which the store remembers the faults that people were called for. The key of a member that is down
+/// is its address.
 final class Marks {
     static final String QUORUM = "quorum";
     /// Nothing of the cluster answers.
@@ -14,12 +15,12 @@ final class Marks {
     static final String LOST_DATA = "lost-data/";
     /// A member that is down has what the cluster lacks. Only its host shows that.
     static final String DATA_AHEAD = LOST_DATA + "ahead";
-    /// An alert that etcd does not bear out.
+    /// An alert that etcd does not confirm.
     static final String ONLY_ALERTS = "alerts";
 
     private Marks() {}
 
-    /// Whether the mark says that the cluster is not seen to serve as one.
+    /// Whether the fault key says that the cluster is not seen to serve as one.
     static boolean isOutage(String mark) {
         return Set.of(QUORUM, SILENCE, SHUT_OUT, SPLIT).contains(mark);
     }
@@ -32,7 +33,7 @@ final class Marks {
         return isOutage(mark) || isLostData(mark);
     }
 
-    /// An outage that looks different from one look to the next is still one.
+    /// An outage that looks different from one observation to the next is still one.
     static String kind(String mark) {
         return isOutage(mark) ? QUORUM : isLostData(mark) ? LOST_DATA : mark;
     }

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Posts and edits the messages about one cluster, and remembers them in the store. A message's id is stored before
-/// it is sent, and a chat takes a known id for an edit. So no crash makes a second message. A store that fails holds
-/// nothing back: a message that the next bot repeats is the smaller harm.
+/// Posts and edits the notices about one cluster, and remembers them in the store. A notice's id is stored before it
+/// is sent, and a chat takes a known id for an edit. So no crash makes a second notice. A store that fails holds
+/// nothing back: a notice that the next bot repeats is the smaller harm.
 final class Messages {
 
     private static final Logger LOG = LoggerFactory.getLogger(Messages.class);
@@ -46,7 +46,7 @@ final class Messages {
     private final Surroundings around;
     private final boolean hasStore;
     private final IncidentTracker incidents;
-    /// The words of each open message, for an edit or a reminder that needs no new look.
+    /// The words of each open notice, for an edit or a reminder that needs no new observation.
     private final Map<Topic, Shown> shown = new HashMap<>();
 
     private volatile Optional<Map<Topic, IncidentMessage>> kept = Optional.empty();
@@ -64,7 +64,7 @@ final class Messages {
         incidents = new IncidentTracker(common.recorder(), page, cluster, this.rooms, names);
     }
 
-    /// The topics that have a message, or an open incident.
+    /// The topics that have a notice, or an open incident.
     Set<Topic> topics() {
         var topics = new HashSet<>(told().keySet());
         topics.addAll(incidents.openTopics());
@@ -75,7 +75,7 @@ final class Messages {
         return Optional.ofNullable(told().get(topic));
     }
 
-    /// One line for each message that is not over. Any thread may ask.
+    /// One line for each notice that is not over. Any thread may ask.
     List<String> open() {
         return kept.stream()
                 .flatMap(all -> all.values().stream())
@@ -91,7 +91,7 @@ final class Messages {
                 .toList();
     }
 
-    /// An older message on this topic then points to the new one.
+    /// An older notice on this topic then points to the new one.
     void begin(Topic topic, Trouble fault, Instant since, Explanation explanation) {
         var report = explanation.report();
         var older = of(topic).filter(IncidentMessage::isOpen);
@@ -115,7 +115,7 @@ final class Messages {
         show(message, fault.calls(), found.report(), incidents.note(message, fault, found));
     }
 
-    /// Calls again with a new message, if nobody has said `ack` in time for a fault that is now this urgent.
+    /// Calls again with a new notice, if nobody has said `ack` in time for a fault that is now this urgent.
     void remindIfDue(Topic topic, Urgency urgency) {
         var last = shown.get(topic);
         var isDue = incidents
@@ -134,7 +134,7 @@ final class Messages {
         }
     }
 
-    /// Edits the message if somebody has said `ack` since it was written.
+    /// Edits the notice if somebody has said `ack` since it was written.
     void showOwner(Topic topic) {
         var last = shown.get(topic);
         if (last != null) {
@@ -172,7 +172,7 @@ final class Messages {
         incidents.recorder().store();
     }
 
-    /// Ends an incident that has lost its message: the store failed between the two, or another watch has opened it.
+    /// Ends an incident that has lost its notice: the store failed between the two, or another watch has opened it.
     void endWithoutMessage(Topic topic, Instant since, Supplier<String> state) {
         incidents.open(topic).ifPresent(_ -> incidents.end(topic, since, state.get()));
     }

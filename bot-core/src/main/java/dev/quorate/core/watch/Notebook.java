@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the watch keeps in the store, so that the next bot repeats nothing. Every call can throw JournalException.
+/// The watch's part of the store, so that the next bot repeats nothing. Every call can throw StoreException.
 public record Notebook(Outbox outbox) {
 
     /// No chat has this name, so the entries share the table of the chats' own.

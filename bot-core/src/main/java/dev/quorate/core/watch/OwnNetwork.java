@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/// Several clusters that are wholly silent at once. The cause is then most likely on the bot's side, so each room gets
-/// one message for all of them.
+/// Notices when several clusters are wholly silent at once. The cause is then most likely on the bot's side, so each
+/// room gets one notice for all of them.
 final class OwnNetwork {
 
     private static final int SEVERAL = 2;
     private static final int NAMED = 8;
 
-    /// Each silent cluster, with the mark of those that went silent at about the same time.
+    /// Each silent cluster, with the fault key of those that went silent at about the same time.
     private final Map<ClusterName, String> silent = new ConcurrentHashMap<>();
 
     private final List<Room> rooms = new ArrayList<>();
@@ -35,7 +35,7 @@ final class OwnNetwork {
         watched.forEach(room -> rooms.add(new Room(room, common)));
     }
 
-    /// Notes whether a cluster is silent, and returns whether this message speaks for it.
+    /// Notes whether a cluster is silent, and returns whether this notice speaks for it.
     synchronized boolean note(ClusterName cluster, boolean isSilent) {
         if (!isSilent) {
             silent.remove(cluster);
@@ -77,7 +77,7 @@ final class OwnNetwork {
             var marks = new HashMap<>(Map.of(Marks.SILENCE, settings.every()));
             cutOff.forEach(name -> marks.put(silent.getOrDefault(name, Marks.SILENCE), settings.every()));
             var fault = new Trouble(marks, cutOff.toString(), Urgency.OUTAGE);
-            // While one cluster is left, it is not over, and that one gets a message of its own.
+            // While one cluster is left, it is not over, and that one gets a notice of its own.
             var faults = cutOff.isEmpty()
                     ? Map.<Topic, Trouble>of()
                     : Map.of(Topic.NETWORK, silent.size() < SEVERAL ? fault.excused() : fault);

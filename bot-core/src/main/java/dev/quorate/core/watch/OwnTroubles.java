@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// Tells a room once that the bot cannot keep up with its clusters, or cannot page. That is no outage, so it calls
 /// nobody.
 final class OwnTroubles implements Incidents.Explainer {
-    /// While no alert waits, a restart of Alertmanager is not worth a message.
+    /// While no alert waits, a restart of Alertmanager is not worth a notice.
     private static final Duration PAGER_AWAY = Duration.ofMinutes(1);
 
     private final WatchedRoom room;

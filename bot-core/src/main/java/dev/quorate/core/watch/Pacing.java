@@ -13,9 +13,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Shares the bot's processor among the clusters. Without it, a start or a short stall would begin thousands of looks
-/// at once, which would all miss their deadlines. With it, a bot that is short of time looks later, and blames no
-/// cluster.
+/// Shares the bot's processor among the clusters. Without it, a start or a short stall would begin thousands of
+/// observations at once, which would all miss their deadlines. With it, a bot that is short of time polls later, and
+/// blames no cluster.
 final class Pacing {
     /// A member's metrics need a handshake, and are a hundred times the size of all else that is read.
     private static final int SAMPLES_A_SECOND = 5;
@@ -27,14 +27,14 @@ final class Pacing {
     private static final int CONNECTING_AT_ONCE = 2;
     private static final int EXAMINATIONS_AT_ONCE = 3;
 
-    /// A look that takes longer, not counting the time in which the bot had no CPU, is waiting for the network. It lets
-    /// the next one begin.
+    /// An observation that takes longer, not counting the time in which the bot had no CPU, is waiting for the
+    /// network. It lets the next one begin.
     private static final Duration TURN = Duration.ofSeconds(1);
 
-    /// So that looks at dead hosts cannot hold all turns of a starved bot.
+    /// So that observations of dead hosts cannot hold all turns of a starved bot.
     private static final int MOST_TURNS = 10;
 
-    /// A bot that has lost this much of the last minute has to choose between its looks.
+    /// A bot that has lost this much of the last minute has to choose between its observations.
     private static final Duration STARVED = Duration.ofSeconds(10);
 
     private static final Duration GIVING_WAY = Duration.ofSeconds(2);
@@ -43,7 +43,7 @@ final class Pacing {
         T result() throws InterruptedException;
     }
 
-    /// The place of one look in its queue.
+    /// The place of one observation in its queue.
     static final class Ticket {
         private final CompletableFuture<Boolean> granted = new CompletableFuture<>();
 
@@ -52,12 +52,12 @@ final class Pacing {
         }
     }
 
-    /// Each kind of look waits only for its own kind.
+    /// Each kind of observation waits only for its own kind.
     enum Look {
         FIRST,
         CONNECTED,
         AFTER_SILENCE,
-        /// At a cluster whose connection has just broken, or whose trouble is not yet told.
+        /// At a cluster whose connection has just broken, or whose fault is not yet told.
         SUSPECT,
         /// Finds out why a cluster has no quorum. That must not wait for the hosts of clusters that still serve.
         OUTAGE;
@@ -75,7 +75,7 @@ final class Pacing {
     private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore examining = new Semaphore(EXAMINATIONS_AT_ONCE);
 
-    /// The ends of the looks under way that are urgent, or have outlasted a turn.
+    /// The ends of the observations under way that are urgent, or have outlasted a turn.
     private final Set<CountDownLatch> pressing = ConcurrentHashMap.newKeySet();
 
     private final Duration forAllSamples;
@@ -105,7 +105,8 @@ final class Pacing {
         return looking(kind, new Ticket(), look);
     }
 
-    /// Waits for the look's turn. If its ticket is hurried meanwhile, a routine look goes on as a SUSPECT one.
+    /// Waits for the observation's turn. If its ticket is hurried meanwhile, a routine observation goes on as a
+    /// SUSPECT one.
     <T> T looking(Look kind, Ticket ticket, Work<T> look) throws InterruptedException {
         var turns = switch (kind) {
             case FIRST -> first;
@@ -122,8 +123,9 @@ final class Pacing {
         return inTurn(turns, kind, look);
     }
 
-    /// For reading the metrics of these many members after a look of this kind. Empty if that has to wait. Looks come
-    /// before routine samples. Urgent samples have turns of their own, and borrow from the rate of the others.
+    /// For reading the metrics of this many members after an observation of this kind. Empty if that has to wait.
+    /// Polls come before routine samples. Urgent samples have turns of their own, and borrow from the rate of the
+    /// others.
     <T> Optional<T> sampling(Look kind, int members, Work<T> sample) throws InterruptedException {
         var turns = kind.isUrgent() ? urgentSamples : first;
         // Unlike `tryAcquire()`, this does not pass those that wait.
@@ -140,7 +142,7 @@ final class Pacing {
         return Optional.of(inTurn(turns, kind, sample));
     }
 
-    /// For a look that logs in on hosts. Empty if too many are under way.
+    /// For an observation that logs in on hosts. Empty if too many are under way.
     <T> Optional<T> examining(Work<T> look) throws InterruptedException {
         if (!examining.tryAcquire()) {
             return Optional.empty();
@@ -226,9 +228,9 @@ final class Pacing {
                 && clock.lostLately().compareTo(STARVED) >= 0;
     }
 
-    /// A timeout counts only if the bot had the CPU meanwhile. If routine looks used all of it, a frozen cluster would
-    /// stay unknown. They are only slowed, because the next outage is among them. First looks come before them too,
-    /// because only a connection tells of a death by itself.
+    /// A timeout counts only if the bot had the CPU meanwhile. If routine observations used all of it, a frozen
+    /// cluster would stay unknown. They are only slowed, because the next outage is among them. First observations
+    /// come before them too, because only a connection tells of a death by itself.
     private void giveWay(Look kind) throws InterruptedException {
         if (!mustGiveWay()) {
             return;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the current step of a run explains.
+/// The disruption that the current step of a run is expected to cause.
 ///
 /// - `isExecuting`: whether the run is at work. One that stands still, even for a store that fails, is not
 /// - `down`: the hosts whose members it holds down, or is working on
@@ -72,8 +72,7 @@ public record PlannedEffects(
     }
 
     /// Only a plan for a disaster, or for a cluster without a member to spare, may cost the quorum. Once a step has
-    /// proven
-    /// that it is back, it takes another such step to lose it.
+    /// proven that it is back, it takes another such step to lose it.
     private static boolean explainsOutage(Progress run) {
         var plan = run.request().plan();
         var mayCostQuorum =

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Until when each cluster begins no message. Only the leading bot writes this, so it reads each entry once.
+/// The quiet periods, in which no new notice about a cluster is posted. Only the leading bot writes them, so it reads
+/// each entry once.
 public final class Quiets {
 
-    /// The runbook that the record names for a `quiet`.
+    /// The runbook that the audit record names for a `quiet`.
     public static final String RUNBOOK = "quiet";
 
     public static final Duration LONGEST = Duration.ofDays(7);

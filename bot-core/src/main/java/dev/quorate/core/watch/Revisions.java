@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Follows one cluster's revision from look to look. Clients can soon write it up again, so no fall may be missed.
+/// Follows one cluster's revision from poll to poll. Clients can soon raise it again, so no drop may be missed.
 final class Revisions {
 
     private record Served(ClusterState seen, ClusterHealth.Clear health, boolean hadGivenUpWrites) {}
@@ -18,7 +18,7 @@ final class Revisions {
     private Optional<Served> last = Optional.empty();
     private Optional<Instant> fell = Optional.empty();
 
-    /// Returns the last look with a quorum, if the cluster has less now.
+    /// Returns the last observation with a quorum, if the cluster has less now.
     Optional<ClusterState> findHigher(ClusterState now) {
         return last.filter(then -> now.health() instanceof ClusterHealth.Clear clear
                         && clear.id().equals(then.health().id())
@@ -26,8 +26,8 @@ final class Revisions {
                 .map(Served::seen);
     }
 
-    /// Notes a look that has the cluster's past, and returns the marks of its losses. A further fall has a mark of its
-    /// own.
+    /// Notes an observation that has the cluster's past, and returns the fault keys of its losses. A further fall
+    /// has a fault key of its own.
     Set<String> noteLosses(ClusterState seen, PlannedEffects planned) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return Set.of();

@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// What the endpoints of a cluster show, without any host.
+/// The result of polling the endpoints of a cluster, without any host.
 ///
-/// - `signs`: equal for two sights between which nothing has changed but counters
+/// - `signs`: equal for two polls between which nothing has changed but counters
 /// - `defragmenting`: the hosts whose silence is put down to a defragmentation
-/// - `losses`: the marks of what the revision shows to be lost, unless a plan has given it up
+/// - `losses`: the fault keys of what the revision shows to be lost, unless a plan has given it up
 /// - `deletion`: the last mass deletion that the watch has seen itself
 record Sight(
         ClusterState seen,
@@ -32,7 +32,7 @@ record Sight(
         Set<String> losses,
         Optional<KeyFall> deletion) {
 
-    /// The same moment, as a look at the hosts shows it.
+    /// The same moment, as an observation of the hosts shows it.
     Sight closer(ClusterState examined, List<Finding> causes) {
         var lost = new HashSet<>(losses);
         if (!planned.lostWrites()

@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
 
 /// All that the watch can reach besides the clusters. Nothing here starts a plan.
 ///
-/// - `remembering`: adds to a look how far the cluster's data once went
-/// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every look, and never waits
+/// - `remembering`: adds to an observation how far the cluster's data once went
+/// - `schedules`: how a cluster's scheduled snapshots stand. It is asked at every observation, and never waits
 /// - `runs`: the open plans of a cluster
 /// - `planned`: what its run explains at this moment
 /// - `planners`: tell which advice would be refused

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Since when each mark of one topic has been seen without a break, and how often it has come and gone.
+/// Tracks since when each fault of one topic has been seen without a break, and how often it has come and gone.
 final class Suspicion {
     /// A member that is never away for long, but again and again, is in a crash loop.
     private static final int TOO_OFTEN = 4;
@@ -51,7 +51,7 @@ final class Suspicion {
         }
     }
 
-    /// Returns the marks that have lasted, or keep returning.
+    /// Returns the keys of the faults that have lasted, or keep returning.
     List<String> lasting(Trouble fault) {
         return fault.marks().entrySet().stream()
                 .filter(mark -> age(mark.getKey()).compareTo(mark.getValue()) >= 0
@@ -61,7 +61,7 @@ final class Suspicion {
                 .toList();
     }
 
-    /// Returns how long until the next mark has lasted; empty if all have.
+    /// Returns how long until the next fault has lasted long enough; empty if all have.
     Optional<Duration> ripeIn(Trouble fault) {
         return fault.marks().entrySet().stream()
                 .map(mark -> mark.getValue().minus(age(mark.getKey())))
@@ -69,7 +69,7 @@ final class Suspicion {
                 .min(Duration::compareTo);
     }
 
-    /// Returns when the first of these marks had lasted, by the monotonic clock.
+    /// Returns when the first of these faults had lasted long enough, by the monotonic clock.
     Duration ripeSince(Trouble fault, List<String> marks) {
         return marks.stream()
                 .map(mark -> now.minus(age(mark)).plus(fault.marks().getOrDefault(mark, Duration.ZERO)))
@@ -84,7 +84,7 @@ final class Suspicion {
                 .min(Instant::compareTo);
     }
 
-    /// Whether the mark has not been seen for so long that its return would be another incident.
+    /// Whether the fault has not been seen for so long that its return would be another incident.
     boolean isLongGone(String mark) {
         return isAgo(lastSeen.getOrDefault(Marks.kind(mark), begun), Incidents.SAME_AGAIN);
     }

@@ -4,8 +4,8 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 
-/// What one message is about. Findings that people would call one incident share a topic, so that a cause which
-/// becomes clearer stays in its message.
+/// What one notice is about. Findings that people would call one incident share a topic, so that a cause which
+/// becomes clearer stays in its notice.
 record Topic(String name) {
 
     static final Topic MEMBERS = new Topic("members");

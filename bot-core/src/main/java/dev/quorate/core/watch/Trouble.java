@@ -6,14 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Something that is wrong at this moment.
+/// A fault that the latest poll shows.
 ///
-/// - `marks`: what people are called for, each with how long it must last. Without any, the trouble keeps a message
-///   open and begins none.
-/// - `mayLast`: further marks that this look does not prove to be over, because they are hidden or excused
-/// - `signs`: when they change, the message is written anew
-/// - `urgency`: of its worst mark
-/// - `needsHosts`: whether the hosts are looked at even without a message, since only they can show a loss of data
+/// - `marks`: what people are called for, each with how long it must last. Without any, the fault keeps a notice open
+///   and begins none.
+/// - `mayLast`: further fault keys that this observation does not prove to be over, because they are hidden or
+///   excused
+/// - `signs`: when they change, the notice is written anew
+/// - `urgency`: of its worst fault key
+/// - `needsHosts`: whether the hosts are observed even without a notice, since only they can show a loss of data
 record Trouble(
         Map<String, Duration> marks, Predicate<String> mayLast, String signs, Urgency urgency, boolean needsHosts) {
     Trouble {
@@ -24,7 +25,7 @@ record Trouble(
         this(marks, _ -> false, signs, urgency, false);
     }
 
-    /// Whether people are called, or only shown the message.
+    /// Whether people are called, or only shown the notice.
     boolean calls() {
         return urgency != Urgency.NONE;
     }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Finds the faults in a sight, and how long each must last before people are called. What the current step of a plan
+/// Finds the faults in a poll, and how long each must last before people are called. What the current step of a plan
 /// explains is no fault.
 ///
 /// - `brief`: how long a member may be away, as for a restart
@@ -33,10 +33,10 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
     private static final List<Integer> REMINDERS = List.of(30, 7, 2);
 
     private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
-    /// The other clusters are looked at a little later, and their deadlines must pass too.
+    /// The other clusters are observed a little later, and their deadlines must pass too.
     private static final Duration FOR_THE_OTHERS = Duration.ofSeconds(5);
 
-    /// Whether the sight tells anything about this topic. What a missing member hides is neither begun nor ended.
+    /// Whether the poll tells anything about this topic. What a missing member hides is neither begun nor ended.
     boolean judges(Topic topic) {
         return showsAllOf(topic)
                 || (isClear()
@@ -51,7 +51,7 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
                 || ((topic.isAboutData() || topic.isAboutSnapshots()) && isClear());
     }
 
-    /// The causes of a member's absence belong to the message on that member.
+    /// The causes of a member's absence belong to the notice on that member.
     private boolean isCriticalElsewhere(Finding finding) {
         return finding.severity() == Severity.CRITICAL
                 && finding.layer() != Layer.BOT
@@ -172,7 +172,7 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
         return Optional.of(poll.serves() ? Marks.SPLIT : Marks.QUORUM);
     }
 
-    /// A member that the bot merely cannot see has no mark, so that its death is still news.
+    /// A member that the bot merely cannot see has no fault key, so that its death is still news.
     private Set<String> findFailed() {
         var failed = Sight.down(poll.seen());
         failed.removeAll(poll.planned().down());

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks at each cluster every few seconds, on a thread of its own, so that a slow one delays no other.
+/// Observes each cluster every few seconds, on a thread of its own, so that a slow one delays no other.
 public final class Watch implements Board, Alerts, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
@@ -35,7 +35,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     /// A crash loses no more of a history's figures than this, unless the bot watches hundreds of clusters.
     private static final Duration BETWEEN_SAVED_HISTORIES = Duration.ofMinutes(1);
 
-    /// What the lookouts share.
+    /// What the cluster watches share.
     record Common(
             WatchSettings settings,
             Surroundings around,
@@ -145,12 +145,12 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         return common.recorder();
     }
 
-    /// Lets the message of this cluster show a new owner now, and not at the next regular look.
+    /// Lets the notice of this cluster show a new owner now, and not at the next regular observation.
     public void lookSoon(ClusterName cluster) {
         Optional.ofNullable(loops.get(cluster)).ifPresent(Loop::wake);
     }
 
-    /// The clusters' looks are spread evenly over the time between two of them.
+    /// The clusters' polls are spread evenly over the time between two of them.
     public void start() {
         var every = common.every();
         for (var watch : watches.values()) {
@@ -185,8 +185,8 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         heartbeat.ifPresent(feed -> threads.execute(new Loop("the heartbeat", feed::round, every, common)));
     }
 
-    /// Looks at every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the next
-    /// look is due.
+    /// Observes every cluster once, on this thread. For whoever does not `start` the watch. Returns how soon the
+    /// next observation is due.
     public Duration lookOnce() throws InterruptedException {
         var due = new ArrayList<>(List.of(common.every()));
         for (var watch : watches.values()) {

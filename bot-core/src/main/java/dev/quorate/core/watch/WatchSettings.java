@@ -8,8 +8,8 @@ import java.util.Set;
 /// What the configuration says about the watch.
 ///
 /// - `onCall`: the clusters whose findings are told, each with the groups that are called
-/// - `showsAll`: whether the other clusters are looked at too, for the page, the metrics and alerts
-/// - `every`: the time between two looks at a cluster. Trouble that lasts as long is told.
+/// - `showsAll`: whether the other clusters are observed too, for the page, the metrics and alerts
+/// - `every`: the time between two observations of a cluster. A fault that lasts as long is told.
 /// - `hasStore`: false while the database is away. Nobody can say `ack` then.
 public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every, boolean hasStore) {
 

@@ -1,4 +1,4 @@
-/// Looks at every cluster all the time, and tells its rooms what lasts. It only reads.
+/// Observes every cluster all the time, and notifies its rooms and pagers of faults that last. It only reads.
 @NullMarked
 package dev.quorate.core.watch;
 
