@@ -140,7 +140,7 @@ record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadli
     }
 
     private Outcome noAnswer() {
-        return new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
+        return new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
     }
 
     /// Without this voter the others would be fewer than a majority.

@@ -16,26 +16,25 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The members' API, each at its own endpoint. Guarded by its cluster.
 final class SimulatedEtcd {
     private static final long CRC = 0xffff_ffffL;
     private static final Duration AT_ONCE = Duration.ofMillis(1);
-    /// etcd drops a request after 7 s (5 s and two election timeouts).
-    private static final Duration LATENESS = Duration.ofSeconds(6);
 
-    private final SimulatedWorld world;
     private static final int CHECKSUM_BYTES = 32;
 
-    private final SimulatedDatabases databases;
-    private final InjectedFailures mishaps;
+    private final SimulatedWorld world;
+
+    private final SimulatedDatabaseFiles databases;
     private final Clock clock;
     private final SimulatedSnapshots snapshots;
 
-    SimulatedEtcd(SimulatedWorld world, SimulatedDatabases databases, InjectedFailures mishaps, Clock clock) {
+    SimulatedEtcd(SimulatedWorld world, SimulatedDatabaseFiles databases, Clock clock) {
         this.databases = databases;
         this.world = world;
-        this.mishaps = mishaps;
         this.clock = clock;
         this.snapshots = new SimulatedSnapshots(clock);
     }
@@ -50,10 +49,7 @@ final class SimulatedEtcd {
         }
         if (member.filter(SimulatedMember::answersClients).isEmpty() || databases.isBlocked(endpoint.address())) {
             return new EndpointView.Silent(
-                    endpoint,
-                    evidence(endpoint, deadline),
-                    EndpointView.Silence.TIMEOUT,
-                    InjectedFailures.noAnswer(deadline));
+                    endpoint, evidence(endpoint, deadline), EndpointView.Silence.TIMEOUT, noAnswer(deadline));
         }
         return new EndpointView.Answered(
                 endpoint, evidence(endpoint, AT_ONCE), status(member.get()), reading(member.get()));
@@ -66,7 +62,7 @@ final class SimulatedEtcd {
             return new DataHash.Failed("connection refused");
         }
         if (!member.get().answersClients()) {
-            return new DataHash.Failed(InjectedFailures.noAnswer(deadline));
+            return new DataHash.Failed(noAnswer(deadline));
         }
         var data = member.get().data;
         if (revision > data.revision) {
@@ -89,7 +85,7 @@ final class SimulatedEtcd {
     StoredMembers members(Url endpoint, Duration deadline) {
         var member = world.listening(endpoint);
         if (member.isEmpty() || !member.get().answersClients()) {
-            return new StoredMembers.Unread(InjectedFailures.noAnswer(deadline));
+            return new StoredMembers.Unread(noAnswer(deadline));
         }
         var data = member.get().data;
         return new StoredMembers.Listed(data.members.stream()
@@ -104,19 +100,19 @@ final class SimulatedEtcd {
 
     /// A call that no process accepted was not made. A call to a frozen process has an unknown outcome, except for a
     /// snapshot, which is known not to have been kept.
-    Outcome call(EtcdCall call, Url via, Duration deadline) {
+    Outcome call(EtcdCall call, Url via, Duration deadline, Function<Supplier<Outcome>, Outcome> delivery) {
         var member = world.listening(via);
         if (member.isEmpty()) {
             return new Outcome.NotNow(via + ": connection refused; nothing was sent.");
         }
         if (!member.get().answersClients() || databases.isBlocked(via.address())) {
             return call instanceof EtcdCall.Save
-                    ? new Outcome.NotNow(via + ": " + InjectedFailures.noAnswer(deadline) + ". No snapshot was kept.")
-                    : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
+                    ? new Outcome.NotNow(via + ": " + noAnswer(deadline) + ". No snapshot was kept.")
+                    : new Outcome.Unknown(noAnswer(deadline));
         }
         return call instanceof EtcdCall.TryWrite
                 ? made(call, member.get(), deadline)
-                : mishaps.make(() -> made(call, member.get(), deadline), LATENESS, deadline);
+                : delivery.apply(() -> made(call, member.get(), deadline));
     }
 
     private Outcome made(EtcdCall call, SimulatedMember via, Duration deadline) {
@@ -155,6 +151,10 @@ final class SimulatedEtcd {
 
     List<Snapshot> snapshots() {
         return snapshots.snapshots();
+    }
+
+    static String noAnswer(Duration deadline) {
+        return "no answer within " + deadline.toMillis() + " ms";
     }
 
     private Evidence evidence(Url endpoint, Duration took) {

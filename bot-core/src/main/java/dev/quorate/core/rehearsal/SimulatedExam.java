@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What an examination finds on a simulated host. Its log has the lines that a real host in that state would end with.
+/// What a detailed observation finds on a simulated host. Its log has the lines that a real host in that state would
+/// end with.
 final class SimulatedExam {
     private static final long DISK_BYTES = 1L << 30;
     private static final long MEMORY_BYTES = 4L << 30;

@@ -193,6 +193,12 @@ final class SimulatedHost {
         running = false;
     }
 
+    void wipe() {
+        halt();
+        data = Optional.empty();
+        corrupt = false;
+    }
+
     /// etcd ends with an error, and systemd will start it again.
     void exit(String words) {
         halt();
@@ -211,18 +217,6 @@ final class SimulatedHost {
     /// Sends a line of the unit's journal to the current readers.
     void says(String line) {
         readers.forEach(reader -> reader.accept(line));
-    }
-
-    /// Clears /run. The unit then starts according to its remaining files.
-    void reboot() {
-        boots++;
-        masked = false;
-        files.keySet().removeIf(path -> path.startsWith("/run/"));
-        settingsFiles.clear();
-        reload();
-        halt();
-        wanted = enabled;
-        dependents.values().forEach(unit -> unit.restart(this));
     }
 
     String bootId() {

@@ -18,21 +18,18 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
 final class SimulatedHosts {
     private static final Probe.Result MET = new Probe.Result.Met();
     private static final Duration AT_ONCE = Duration.ofMillis(1);
-    /// A command whose connection broke is already running.
-    private static final Duration LATENESS = Duration.ofMillis(1500);
 
     private final SimulatedWorld world;
-    private final InjectedFailures mishaps;
     private final Clock clock;
 
-    SimulatedHosts(SimulatedWorld world, InjectedFailures mishaps, Clock clock) {
+    SimulatedHosts(SimulatedWorld world, Clock clock) {
         this.world = world;
-        this.mishaps = mishaps;
         this.clock = clock;
     }
 
@@ -48,9 +45,9 @@ final class SimulatedHosts {
         return reached(address).map(host -> SimulatedExam.of(host, clock.now()));
     }
 
-    Outcome act(Action.OnHost action, Duration deadline) {
+    Outcome act(Action.OnHost action, Function<Supplier<Outcome>, Outcome> delivery) {
         return reached(action.host())
-                .map(host -> mishaps.make(() -> done(host, action), LATENESS, deadline))
+                .map(host -> delivery.apply(() -> done(host, action)))
                 .orElseGet(
                         () -> new Outcome.Refused(noRoute(action.host()) + "; nothing was sent. Bring the host up."));
     }

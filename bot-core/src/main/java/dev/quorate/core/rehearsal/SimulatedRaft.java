@@ -142,7 +142,7 @@ final class SimulatedRaft {
         }
     }
 
-    /// Returns the last words of a member that cannot follow this leader.
+    /// Returns the fatal log line of a member that cannot follow this leader.
     private Optional<String> objection(SimulatedMember peer, SimulatedMember leader) {
         var matched = leader.matched.getOrDefault(peer.data.member, 0L);
         if (matched > peer.data.index) {

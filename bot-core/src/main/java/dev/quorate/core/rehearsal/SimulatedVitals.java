@@ -20,7 +20,7 @@ final class SimulatedVitals {
     private SimulatedVitals() {}
 
     static Vitals at(
-            Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, SimulatedDatabases databases, Instant now) {
+            Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, SimulatedDatabaseFiles databases, Instant now) {
         var member = world.listening(endpoint);
         var answering = member.filter(SimulatedMember::answersClients);
         var blocked = databases.isBlocked(endpoint.address());

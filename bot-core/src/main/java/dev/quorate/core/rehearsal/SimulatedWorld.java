@@ -1,14 +1,13 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
-import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +18,10 @@ import java.util.stream.IntStream;
 /// The state of the simulation: the hosts, and the members that run on them. It settles as time passes. Guarded by its
 /// cluster.
 final class SimulatedWorld {
-    private static final ClusterId FIRST_ID = new ClusterId(0x181c969f82c4656L);
+    static final ClusterId FIRST_ID = new ClusterId(0x181c969f82c4656L);
     private static final long FIRST_REVISION = 41;
     /// How far the index of the first log is ahead of its revision.
-    private static final long AHEAD = 10;
+    static final long AHEAD = 10;
 
     final SimulatedRaft raft;
     final List<SimulatedHost> hosts;
@@ -34,70 +33,42 @@ final class SimulatedWorld {
     final Map<String, SimulatedData> saved = new HashMap<>();
     /// The data of the last member that led. Whoever asks about "the cluster" means this one.
     SimulatedData agreed;
-    /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
-    int leastTolerance = Integer.MAX_VALUE;
 
     /// Is told of each process that has started, before it meets a leader.
     Consumer<SimulatedMember> onStart = _ -> {};
 
+    /// Runs whenever the members have settled.
+    Runnable onSettled = () -> {};
+
     private final Clock clock;
     private final int members;
-    /// The last data of each member that ever ran, even if no disk has it any more.
-    private final Map<MemberId, SimulatedData> known = new HashMap<>();
-    /// What was last agreed on under the first cluster id.
-    private SimulatedData first;
 
-    SimulatedWorld(SimulatedCluster.Size size, Version version, Clock clock) {
+    SimulatedWorld(List<SimulatedHost.Kind> kinds, Version version, Clock clock) {
         this.version = version;
         this.clock = clock;
-        hosts = IntStream.rangeClosed(1, size.hosts())
-                .mapToObj(number -> new SimulatedHost(number, size.kind(number), version))
+        hosts = IntStream.rangeClosed(1, kinds.size())
+                .mapToObj(number -> new SimulatedHost(number, kinds.get(number - 1), version))
                 .toList();
         raft = new SimulatedRaft(hosts, clock);
-        members = size.members();
-        first = new SimulatedData(FIRST_ID, MemberId.NOBODY, clock.now());
+        members = Collections.frequency(kinds, SimulatedHost.Kind.MEMBER);
+        var first = new SimulatedData(FIRST_ID, MemberId.NOBODY, clock.now());
         first.term = 2;
         first.index = AHEAD + 1;
         while (first.revision < FIRST_REVISION) {
             first.append(raft.nextNumber(), clock.now());
         }
         hosts.subList(0, members).forEach(host -> first.put(raft.newMember(host.peerUrl(), false)));
-        hosts.subList(0, members).forEach(host -> host.run(firstDataOf(host)));
+        hosts.subList(0, members).forEach(host -> host.run(copyFor(host, first)));
         agreed = first;
         settle();
     }
 
-    private SimulatedData firstDataOf(SimulatedHost host) {
+    /// Returns the data of the member on this host, as a follower of `first`.
+    SimulatedData copyFor(SimulatedHost host, SimulatedData first) {
         var data = new SimulatedData(
                 FIRST_ID, first.find(host.peerUrl()).orElseThrow().id(), clock.now());
         data.follow(first, clock.now());
         return data;
-    }
-
-    /// All hosts lose power. Those in `early` come back first, with another history that ends at this revision, and
-    /// continue from it as a majority. The others then return with their own data. Old disks and static lists both
-    /// have the id from before any restore.
-    void goBack(long revision, List<Integer> early) {
-        hosts.forEach(SimulatedHost::halt);
-        var newest = first.newest.at(revision);
-        if (newest.revision < revision) {
-            newest = new SimulatedChange(
-                    newest, revision, new LogEntry(first.term, revision + AHEAD, raft.nextNumber()));
-        }
-        for (var number : early) {
-            var data = firstDataOf(host(number));
-            data.newest = newest;
-            data.revision = revision;
-            data.index = revision + AHEAD;
-            host(number).data = Optional.of(data);
-        }
-        early.stream().map(this::host).filter(SimulatedHost::isDue).forEach(this::start);
-        raft.settle();
-        settle();
-    }
-
-    SimulatedData copyDataOf(MemberId member) {
-        return Optional.ofNullable(known.get(member)).orElseThrow().copy(clock.now());
     }
 
     List<Url> endpoints() {
@@ -129,12 +100,6 @@ final class SimulatedWorld {
                 .findFirst();
     }
 
-    /// Proposes at the leader, or else at any member that runs.
-    void propose(Change change) {
-        leader().or(() -> raft.peersOf(agreed).stream().findFirst()).ifPresent(via -> raft.propose(change, via));
-        settle();
-    }
-
     /// Call it after each change. The members elect a leader and apply pending changes, and wanted units start.
     void settle() {
         raft.settle();
@@ -164,12 +129,10 @@ final class SimulatedWorld {
         agreed = leader().or(() -> raft.leaders().stream().findFirst())
                 .map(leader -> leader.data)
                 .orElse(agreed);
-        first = agreed.cluster.equals(FIRST_ID) ? agreed : first;
-        hosts.forEach(host -> host.process.ifPresent(member -> known.put(member.data.member, member.data)));
-        leastTolerance = Math.min(leastTolerance, raft.quorum(agreed).failureTolerance());
+        onSettled.run();
     }
 
-    private void start(SimulatedHost host) {
+    void start(SimulatedHost host) {
         new SimulatedStart(this, host, host.environment(), clock.now()).run();
         host.process.ifPresent(onStart);
     }

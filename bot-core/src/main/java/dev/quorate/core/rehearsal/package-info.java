@@ -1,4 +1,4 @@
-/// In-memory implementations of every port, for rehearsals, previews and tests. They are shipped, not test code.
+/// A simulated cluster and a store in memory, for `quorate rehearse` and for a watch without a store.
 @NullMarked
 package dev.quorate.core.rehearsal;
 

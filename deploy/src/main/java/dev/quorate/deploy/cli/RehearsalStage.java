@@ -13,8 +13,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.rehearsal.RehearsalCluster;
 import dev.quorate.core.rehearsal.Roster;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.http.HttpListener;
@@ -53,7 +53,7 @@ final class RehearsalStage implements AutoCloseable {
     static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private final Clock clock;
-    private final SimulatedCluster cluster;
+    private final RehearsalCluster cluster;
     private final Engine engine;
     private final ConsoleChat console;
     private final AtomicReference<Routes> routes = new AtomicReference<>(Routes.NONE);
@@ -62,7 +62,7 @@ final class RehearsalStage implements AutoCloseable {
 
     RehearsalStage(Path socket, Store store, Clock clock) {
         this.clock = clock;
-        cluster = new SimulatedCluster(NAME, 3, clock);
+        cluster = new RehearsalCluster(NAME, 3, clock);
         var inventory = cluster.inventory(List.of(ROOM));
         var people = new Roster(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));

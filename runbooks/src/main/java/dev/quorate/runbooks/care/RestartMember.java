@@ -63,7 +63,6 @@ public final class RestartMember extends BuiltInRunbook {
     }
 
     private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
-
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",

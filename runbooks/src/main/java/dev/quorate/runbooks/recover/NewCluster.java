@@ -46,7 +46,6 @@ record NewCluster(Ask ask, LostCluster cluster, List<EtcdHost> places, Source so
     /// - `admitsBot`: false if its users may turn the bot away. No step after the first start may then need a login
     record Source(
             String kind, String file, Instant at, long revision, long bytes, boolean mayHaveAlarms, boolean admitsBot) {
-
         String entry() {
             return file.split("/", 2)[0];
         }

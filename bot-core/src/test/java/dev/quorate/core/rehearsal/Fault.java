@@ -1,7 +1,5 @@
 package dev.quorate.core.rehearsal;
 
-import java.util.Optional;
-
 /// Something that happens to a host or its etcd without any action of ours.
 enum Fault {
     KILL,
@@ -29,17 +27,13 @@ enum Fault {
                 host.halt();
                 host.wanted = false;
             }
-            case WIPE -> {
-                host.halt();
-                host.data = Optional.empty();
-                host.corrupt = false;
-            }
+            case WIPE -> host.wipe();
             case FREEZE -> host.frozen = true;
             case THAW -> host.frozen = false;
             case REVIVE -> host.wanted = !host.masked;
             case UNREACHABLE -> host.reachable = false;
             case FILL_DISK -> host.freeBytes = NEARLY_NOTHING;
-            case REBOOT -> host.reboot();
+            case REBOOT -> reboot(host);
             case BREAK -> host.broken = true;
             case MEND -> host.broken = false;
             case POWER_OFF -> {
@@ -58,8 +52,20 @@ enum Fault {
             }
             case POWER_ON -> {
                 host.reachable = true;
-                host.reboot();
+                reboot(host);
             }
         }
+    }
+
+    /// Clears /run. The unit then starts according to its remaining files.
+    private static void reboot(SimulatedHost host) {
+        host.boots++;
+        host.masked = false;
+        host.files.keySet().removeIf(path -> path.startsWith("/run/"));
+        host.settingsFiles.clear();
+        host.reload();
+        host.halt();
+        host.wanted = host.enabled;
+        host.dependents.values().forEach(unit -> unit.restart(host));
     }
 }

@@ -32,10 +32,10 @@ final class InjectedFailures {
             case ANSWER_LOST ->
                 new Outcome.Unknown(
                         "the answer was lost after " + act.get().getClass().getSimpleName());
-            case REQUEST_LOST -> new Outcome.Unknown(noAnswer(deadline));
+            case REQUEST_LOST -> new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
             case LATE -> {
                 late.add(new Late(clock.now().plus(lateness), act));
-                yield new Outcome.Unknown(noAnswer(deadline));
+                yield new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline));
             }
             case NOT_NOW -> new Outcome.NotNow("etcdserver: unhealthy cluster");
         };
@@ -46,9 +46,5 @@ final class InjectedFailures {
         while (!late.isEmpty() && !late.getFirst().due().isAfter(clock.now())) {
             var _ = late.removeFirst().act().get();
         }
-    }
-
-    static String noAnswer(Duration deadline) {
-        return "no answer within " + deadline.toMillis() + " ms";
     }
 }

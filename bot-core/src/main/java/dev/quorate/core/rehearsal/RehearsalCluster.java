@@ -1,0 +1,219 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Simulates a whole cluster without a network: n hosts with as much of systemd and etcd as a member replacement
+/// needs. It implements both ports and passes their contracts. This class itself only provides the lock around the
+/// other parts. Tests extend it to inject faults.
+public class RehearsalCluster implements EtcdPort, HostPort {
+    static final Version DEFAULT_VERSION = new Version(3, 4, 23);
+
+    final SimulatedWorld world;
+    final Clock clock;
+
+    private final ClusterName name;
+    private final SimulatedDatabaseFiles databases;
+    private final SimulatedEtcd etcd;
+    private final SimulatedHosts hosts;
+
+    /// `size` healthy voters on 10.0.1.1 and up.
+    public RehearsalCluster(ClusterName name, int size, Clock clock) {
+        this(
+                name,
+                new SimulatedDatabaseFiles(
+                        new SimulatedWorld(
+                                Collections.nCopies(size, SimulatedHost.Kind.MEMBER), DEFAULT_VERSION, clock),
+                        clock));
+    }
+
+    RehearsalCluster(ClusterName name, SimulatedDatabaseFiles databases) {
+        this.name = name;
+        this.databases = databases;
+        clock = databases.clock;
+        world = databases.world;
+        etcd = new SimulatedEtcd(world, databases, clock);
+        hosts = new SimulatedHosts(world, clock);
+    }
+
+    public Inventory inventory(List<String> rooms) {
+        return new Inventory(name, world.endpoints(), world.moreHosts(), rooms);
+    }
+
+    /// etcd dies and its data is gone; systemd restarts it in vain.
+    public synchronized void wipe(int number) {
+        world.host(number).wipe();
+        world.settle();
+        databases.settle();
+    }
+
+    @Override
+    public synchronized EndpointView look(Url endpoint, Duration deadline) {
+        settle();
+        return etcd.look(endpoint, deadline);
+    }
+
+    @Override
+    public synchronized DataHash hash(Url endpoint, long revision, Duration deadline) {
+        settle();
+        return etcd.hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public synchronized Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        settle();
+        return SimulatedVitals.at(endpoint, parts, world, databases, clock.now());
+    }
+
+    @Override
+    public synchronized Outcome call(EtcdCall call, Url via, Duration deadline) {
+        settle();
+        return etcd.call(call, via, deadline, made -> deliverCall(made, deadline));
+    }
+
+    @Override
+    public synchronized StoredMembers members(Url endpoint, Duration deadline) {
+        return etcd.members(endpoint, deadline);
+    }
+
+    @Override
+    public synchronized Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.has(change, endpoint);
+    }
+
+    @Override
+    public synchronized List<Snapshot> snapshots() {
+        return etcd.snapshots();
+    }
+
+    @Override
+    public synchronized HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        settle();
+        return hosts.look(host, focus);
+    }
+
+    @Override
+    public synchronized Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        var outcome = act(action, deadline);
+        return outcome instanceof Outcome.Done
+                ? new Acted(outcome, Optional.of(look(action.host(), Optional.of(focus), deadline)))
+                : Acted.blindly(outcome);
+    }
+
+    @Override
+    public synchronized Outcome act(Action.OnHost action, Duration deadline) {
+        settle();
+        return hosts.act(action, made -> deliverAction(made, deadline));
+    }
+
+    @Override
+    public synchronized LogRead readLog(Address address, String dataDirectory, Duration deadline) {
+        settle();
+        return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
+    }
+
+    @Override
+    public synchronized LogRead readLogInUse(Address address, String dataDirectory, Duration deadline) {
+        settle();
+        return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
+    }
+
+    @Override
+    public synchronized Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return hosts.examine(host.address());
+    }
+
+    @Override
+    public synchronized Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return hosts.readSetAside(host, directory);
+    }
+
+    @Override
+    public synchronized Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return probes.stream().distinct().collect(Collectors.toMap(probe -> probe, hosts::probe));
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new Probe.Result.Met();
+    }
+
+    @Override
+    public synchronized Following follow(Address host, String unit, Consumer<String> line) {
+        return hosts.follow(host, unit, line);
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return look(endpoint, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return call(call, via, still);
+    }
+
+    /// Simulated snapshots are not files, so nothing can damage them.
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return true;
+    }
+
+    @Override
+    public synchronized Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return hosts.hasLogged(host, entry);
+    }
+
+    @Override
+    public void reachAs(Address name, Address configured) {}
+
+    @Override
+    public void readAhead(Address host, String dataDirectory, Duration deadline) {}
+
+    synchronized void settle() {
+        databases.settle();
+        world.restartFailedUnits();
+    }
+
+    /// Makes a changing call that has reached a member.
+    Outcome deliverCall(Supplier<Outcome> call, Duration deadline) {
+        return call.get();
+    }
+
+    /// Carries out an action that has reached a host.
+    Outcome deliverAction(Supplier<Outcome> action, Duration deadline) {
+        return action.get();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/// The members' database files: what fills them, and how compacting and defragmenting change that. As in etcd, a
+/// defragmentation outlasts its caller, and its member keeps voting. Guarded by its cluster.
+class SimulatedDatabaseFiles {
+    static final long EMPTY_FILE = 20_480;
+
+    final SimulatedWorld world;
+    final Clock clock;
+    final Map<SimulatedData, Long> files = new HashMap<>();
+
+    long live = 16_384;
+    long history;
+    long quota = 2L << 30;
+    boolean kubernetes;
+    Duration pause = Duration.ZERO;
+    int mostBlocked;
+
+    private final Map<Address, Duration> blockedUntil = new HashMap<>();
+
+    SimulatedDatabaseFiles(SimulatedWorld world, Clock clock) {
+        this.world = world;
+        this.clock = clock;
+    }
+
+    long fileBytes(Address host) {
+        return dataOn(host).map(files::get).orElse(Math.max(EMPTY_FILE, usedBytes()));
+    }
+
+    void resize(Address host, long bytes) {
+        dataOn(host).ifPresent(data -> files.put(data, bytes));
+    }
+
+    Optional<SimulatedData> dataOn(Address address) {
+        return world.at(address).flatMap(host -> host.data);
+    }
+
+    long usedBytes() {
+        return live + history;
+    }
+
+    long quotaOf(SimulatedMember member) {
+        return member.quota.orElse(quota);
+    }
+
+    boolean isBlocked(Address host) {
+        return blockedUntil.containsKey(host);
+    }
+
+    Contents contents(Address host, Set<Vitals.Part> parts) {
+        var keys = new Usage.Prefix(kubernetes ? "/registry/pods/" : "/service/", 40, live, history);
+        return new Contents(
+                Optional.of(kubernetes).filter(_ -> parts.contains(Vitals.Part.KUBERNETES)),
+                Optional.<Usage>of(new Usage.Read(fileBytes(host), fileBytes(host) - usedBytes(), List.of(keys)))
+                        .filter(_ -> parts.contains(Vitals.Part.USAGE)),
+                dataOn(host)
+                        .filter(_ -> parts.contains(Vitals.Part.KEY_HISTORY))
+                        .map(data -> KeyHistory.read(
+                                new KeyCount(data.revision, data.newest.keys),
+                                data.compacted,
+                                revision -> OptionalLong.of(data.newest.at(revision).keys))));
+    }
+
+    Outcome compact(SimulatedMember via, long revision) {
+        via.leader.ifPresent(leader -> world.raft.commit(leader, data -> data.compacted = revision));
+        world.acts.add("Compact " + revision);
+        history = 0;
+        return new Outcome.Done(List.of("compacted to revision " + revision));
+    }
+
+    Outcome defragment(SimulatedMember member, Duration deadline) {
+        var host = member.host.address;
+        if (member.isLearner()) {
+            return new Outcome.Refused(host + " is a learner and does not accept this call.");
+        }
+        if (member.host.freeBytes < usedBytes()) {
+            return new Outcome.Refused("The data disk of " + host + " is full.");
+        }
+        world.acts.add("Defragment " + host + (member.leads() ? " as leader" : ""));
+        blockedUntil.put(host, clock.elapsed().plus(pause));
+        mostBlocked = Math.max(mostBlocked, blockedUntil.size());
+        settle();
+        return isBlocked(host)
+                ? new Outcome.Unknown(SimulatedEtcd.noAnswer(deadline))
+                : new Outcome.Done(List.of("defragmented"));
+    }
+
+    /// A member that dies meanwhile keeps its old file.
+    void settle() {
+        blockedUntil
+                .keySet()
+                .removeIf(host -> world.at(host).filter(found -> found.running).isEmpty());
+        for (var host : List.copyOf(blockedUntil.keySet())) {
+            if (clock.elapsed().compareTo(blockedUntil.get(host)) >= 0) {
+                blockedUntil.remove(host);
+                resize(host, usedBytes());
+            }
+        }
+    }
+
+    /// What a write does on each member that applies it.
+    void raiseIfFull() {
+        world.hosts.stream()
+                .flatMap(host -> host.process.stream())
+                .filter(member -> fileBytes(member.host.address) >= quotaOf(member))
+                .forEach(member -> member.leader.ifPresent(leader -> world.raft.commit(
+                        leader,
+                        data -> data.alarms =
+                                SimulatedData.plus(data.alarms, new Alarm(member.data.member, Alarm.Kind.NOSPACE)))));
+    }
+}
