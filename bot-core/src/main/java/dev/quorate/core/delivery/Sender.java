@@ -42,7 +42,7 @@ final class Sender<M> {
         steady = clock.steady();
         limits = context.limits();
         this.channel = channel;
-        posts = new RateLimiter(context.dialect().limits().posts());
+        posts = dialect.limits().posts().newLimiter();
         reach = new Reachability(context.dialect().name(), channel);
     }
 
@@ -110,7 +110,7 @@ final class Sender<M> {
                         new PostedMessage(found.get().id(), found.get().key().orElse(key), true));
             }
         }
-        posts.take(now());
+        posts.tryTake(now());
         var outcome = api.post(new ChatClient.Post<>(channel, thread, broadcast, message.get(), key));
         return posted(outcome, key, written);
     }
@@ -130,7 +130,7 @@ final class Sender<M> {
     /// An edit replaces the whole message, so it is safe to repeat.
     Certain<String> update(String id, Supplier<M> message, int reserve, Instant written) {
         var limiter = dialect.isOld(id, wall()) ? limits.oldUpdates() : limits.updates();
-        if (!limiter.take(now(), reserve)) {
+        if (!limiter.tryTake(now(), reserve)) {
             return notBefore(limiter.freeAt(now(), reserve));
         }
         var edited = judged(api.update(channel, id, message.get()), limiter, written);
@@ -142,7 +142,7 @@ final class Sender<M> {
 
     /// Chats do not store ephemeral messages, so after an interrupted call the same person may see one twice.
     Certain<Boolean> ephemeral(String user, Optional<String> thread, M message, Instant written) {
-        if (!posts.take(now())) {
+        if (!posts.tryTake(now())) {
             return notBefore(posts.freeAt(now()));
         }
         return judged(api.ephemeral(channel, user, thread, message), posts, written);
@@ -175,10 +175,10 @@ final class Sender<M> {
                 return new Result.Done<>(found.get().id());
             }
         }
-        if (!limits.uploads().take(now())) {
+        if (!limits.uploads().tryTake(now())) {
             return notBefore(limits.uploads().freeAt(now()));
         }
-        posts.take(now());
+        posts.tryTake(now());
         var outcome = api.upload(file, body);
         if (outcome instanceof Result.Unknown<String>) {
             unconfirmed.brokeOff(key, wall());
@@ -217,7 +217,7 @@ final class Sender<M> {
     /// Treats a refused read as "not found": posting twice is better than not posting.
     private Certain<Optional<Ours>> look(
             Optional<String> thread, Instant since, Instant written, Predicate<Ours> wanted) {
-        if (!limits.looks().take(now())) {
+        if (!limits.looks().tryTake(now())) {
             return notBefore(limits.looks().freeAt(now()));
         }
         return switch (judged(api.readBack(channel, thread, since), limits.looks(), written)) {

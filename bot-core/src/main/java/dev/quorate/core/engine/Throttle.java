@@ -1,10 +1,12 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +31,8 @@ final class Throttle {
         }
     };
 
-    /// - `free`: when the full allowance is available again
-    /// - `told`: when the user was last warned about the limit
-    private record Used(Duration free, Optional<Duration> told) {}
+    /// `told`: when the user was last warned about the limit
+    private record Used(RateLimiter limiter, Optional<Instant> told) {}
 
     sealed interface Admission {}
 
@@ -55,20 +56,19 @@ final class Throttle {
     }
 
     private synchronized Admission admit(String who, boolean waits) {
-        var now = clock.elapsed();
-        var before = used.getOrDefault(who, new Used(now, Optional.empty()));
-        var free = (before.free().compareTo(now) > 0 ? before.free() : now).plus(rateLimit.each());
-        if (free.minus(now).compareTo(rateLimit.each().multipliedBy(rateLimit.atOnce())) <= 0) {
-            used.put(who, new Used(free, before.told()));
+        var now = clock.steady().now();
+        var before = used.computeIfAbsent(
+                who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
+        if (before.limiter().tryTake(now)) {
             return new Yes();
         }
         if (!waits
                 && before.told()
-                        .filter(at -> now.minus(BETWEEN_WORDS).compareTo(at) < 0)
+                        .filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)))
                         .isPresent()) {
             return new No(Optional.empty());
         }
-        used.put(who, new Used(before.free(), Optional.of(now)));
+        used.put(who, new Used(before.limiter(), Optional.of(now)));
         return new No(Optional.of(new Refusal(
                 "I ignored this.",
                 "You said more than " + rateLimit.atOnce() + " things at once, and others wait meanwhile.",

@@ -3,6 +3,7 @@ package dev.quorate.http.monitoring;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.watch.Alert;
@@ -53,18 +54,17 @@ final class Webhook {
 
     private final Pulse pulse;
     private final Clock clock;
+    private final RateLimiter rate = new RateLimiter(EACH, BURST);
     private final Semaphore turns = new Semaphore(AT_ONCE, true);
     private final Map<Outcome, LongAdder> requests = new EnumMap<>(Outcome.class);
     private final LongAdder matched = new LongAdder();
     private final LongAdder unmatched = new LongAdder();
     private final ObjectMapper json = AlertPayload.reader();
-    /// When the whole burst is allowed again.
-    private Duration rested;
 
     Webhook(Pulse pulse, Clock clock) {
         this.pulse = pulse;
         this.clock = clock;
-        rested = clock.elapsed();
+
         List.of(Outcome.values()).forEach(outcome -> requests.put(outcome, new LongAdder()));
     }
 
@@ -81,7 +81,7 @@ final class Webhook {
         if (leader.isEmpty()) {
             return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
         }
-        if (!isWithinRate() || !getsTurn()) {
+        if (!rate.tryTake(clock.steady().now()) || !getsTurn()) {
             return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").with("Retry-After", "1");
         }
         try {
@@ -125,16 +125,6 @@ final class Webhook {
             LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
             return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");
         }
-    }
-
-    private synchronized boolean isWithinRate() {
-        var now = clock.elapsed();
-        var next = (rested.compareTo(now) > 0 ? rested : now).plus(EACH);
-        if (next.minus(now).compareTo(EACH.multipliedBy(BURST)) > 0) {
-            return false;
-        }
-        rested = next;
-        return true;
     }
 
     private boolean getsTurn() {

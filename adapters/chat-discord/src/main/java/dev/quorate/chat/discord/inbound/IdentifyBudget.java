@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.SessionStarts;
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -21,8 +21,8 @@ final class IdentifyBudget {
 
     private final Supplier<Optional<SessionStarts>> discords;
     private final Clock clock;
-    private Instant paidUntil = Instant.MIN;
-    private Instant last = Instant.MIN;
+    private final RateLimiter starts = new RateLimiter(EACH, AT_ONCE);
+    private final RateLimiter spacing = new RateLimiter(APART, 1);
 
     /// `discords` returns how many session starts Discord still allows, or empty if Discord does not report it.
     IdentifyBudget(Supplier<Optional<SessionStarts>> discords, Clock clock) {
@@ -48,39 +48,27 @@ final class IdentifyBudget {
     }
 
     /// Refunds a session start that did not happen because the connection failed first.
-    synchronized void giveBack() {
-        paidUntil = paidUntil.minus(EACH);
+    void giveBack() {
+        starts.refund();
     }
 
     private Duration due() {
-        var left = discords.get().filter(starts -> starts.remaining() <= 0).map(SessionStarts::resetAfter);
+        var left = discords.get().filter(limit -> limit.remaining() <= 0).map(SessionStarts::resetAfter);
         if (left.isPresent()) {
-            return atLeastAMoment(left.get());
+            return longer(left.get(), Duration.ofSeconds(1));
         }
         synchronized (this) {
             var now = clock.now();
-            var ours = longer(until(now, last, APART), until(now, paidUntil, EACH.multipliedBy(1 - AT_ONCE)));
+            var ours = longer(Duration.between(now, spacing.freeAt(now)), Duration.between(now, starts.freeAt(now)));
             if (ours.isZero()) {
-                paidUntil = (paidUntil.isAfter(now) ? paidUntil : now).plus(EACH);
-                last = now;
+                starts.tryTake(now);
+                spacing.tryTake(now);
             }
             return ours;
         }
     }
 
-    private static Duration until(Instant now, Instant since, Duration more) {
-        if (since.equals(Instant.MIN)) {
-            return Duration.ZERO;
-        }
-        var left = Duration.between(now, since.plus(more));
-        return left.isNegative() ? Duration.ZERO : left;
-    }
-
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
-    }
-
-    private static Duration atLeastAMoment(Duration wait) {
-        return longer(wait, Duration.ofSeconds(1));
     }
 }

@@ -10,6 +10,7 @@ import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.model.Conversation;
 import com.slack.api.model.User;
 import dev.quorate.core.delivery.AccountRefusals.Unanswered;
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -39,7 +40,7 @@ public final class Directory {
 
     private final MethodsClient methods;
     private final Clock clock;
-    private final Tier roomLooks;
+    private final RateLimiter roomLooks;
     private final Pauses pauses;
     private final Cache<String, User> users;
     private final Cache<String, Conversation> rooms;
@@ -51,7 +52,7 @@ public final class Directory {
     public Directory(Slack slack, String botToken, Clock clock) {
         methods = slack.methods(botToken);
         this.clock = clock;
-        roomLooks = Tier.three(clock);
+        roomLooks = SlackDialect.tierThree();
         pauses = new Pauses(clock);
         users = cache(clock);
         rooms = cache(clock);
@@ -167,7 +168,7 @@ public final class Directory {
 
     private void awaitTurn(String method) {
         try {
-            if (!roomLooks.awaitTurn(FOR_A_TURN)) {
+            if (!roomLooks.awaitTurn(clock, FOR_A_TURN)) {
                 throw new Unanswered(method + " was not asked, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {

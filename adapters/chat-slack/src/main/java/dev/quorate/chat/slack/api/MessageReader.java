@@ -4,6 +4,7 @@ import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.model.Message;
 import com.slack.api.model.ResponseMetadata;
 import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -21,14 +22,14 @@ final class MessageReader {
     private static final Duration FOR_A_TURN = Duration.ofSeconds(30);
 
     private final WebApi api;
-    private final Tier inThreads;
-    private final Tier inChannels;
+    private final Clock clock;
+    private final RateLimiter inThreads = SlackDialect.tierThree();
+    private final RateLimiter inChannels = SlackDialect.tierThree();
     private volatile @Nullable AuthTestResponse self;
 
     MessageReader(WebApi api, Clock clock) {
         this.api = api;
-        inThreads = Tier.three(clock);
-        inChannels = Tier.three(clock);
+        this.clock = clock;
     }
 
     Result<List<ChatClient.Ours>> since(String channel, Optional<String> thread, Instant since) {
@@ -70,7 +71,7 @@ final class MessageReader {
     /// Waits for a turn before each page, because Slack's rate limit counts every page.
     private Result<Page> inTurn(String channel, Optional<String> thread, Instant since, String cursor) {
         try {
-            return (thread.isPresent() ? inThreads : inChannels).awaitTurn(FOR_A_TURN)
+            return (thread.isPresent() ? inThreads : inChannels).awaitTurn(clock, FOR_A_TURN)
                     ? page(channel, thread, since, cursor)
                     : new Result.Later<>(FOR_A_TURN);
         } catch (InterruptedException _) {

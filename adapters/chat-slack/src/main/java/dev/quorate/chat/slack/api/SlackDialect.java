@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.api;
 import dev.quorate.core.delivery.Dialect;
 import dev.quorate.core.delivery.Limits;
 import dev.quorate.core.delivery.Limits.Rate;
+import dev.quorate.core.delivery.RateLimiter;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,5 +51,12 @@ public final class SlackDialect implements Dialect {
 
     private static Optional<String> cardIn(SlackLocation location) {
         return location.kind() == SlackLocation.Kind.THREAD ? location.root() : Optional.empty();
+    }
+
+    /// Keeps the calls of one method below tier 3: the burst is three quarters of what that allows in a minute, and
+    /// then
+    /// calls go at four fifths of its rate. A vote still counts if its lookup is late, but not if Slack refuses it.
+    static RateLimiter tierThree() {
+        return new RateLimiter(Duration.ofMillis(1_500), 38);
     }
 }
