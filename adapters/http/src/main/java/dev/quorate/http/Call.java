@@ -1,22 +1,17 @@
 package dev.quorate.http;
 
+import dev.quorate.core.network.FormData;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 
-/// One request. Everything in it but `peer` is the sender's word.
+/// One request. The sender can forge everything in it but `peer`.
 public final class Call {
-
-    private static final Pattern AMPERSAND = Pattern.compile("&");
-
     private final Request request;
 
     Call(Request request) {
@@ -61,7 +56,7 @@ public final class Call {
     }
 
     public Optional<String> query(String name) {
-        return Optional.ofNullable(request.getHttpURI().getQuery()).flatMap(query -> field(query, name));
+        return Optional.ofNullable(request.getHttpURI().getQuery()).flatMap(query -> FormData.findField(query, name));
     }
 
     /// Reads the body, which nothing has read before: check the sender first. Empty if it is longer than `mostBytes`.
@@ -71,18 +66,5 @@ public final class Call {
         }
         var read = Content.Source.asInputStream(request).readNBytes(mostBytes + 1);
         return read.length > mostBytes ? Optional.empty() : Optional.of(read);
-    }
-
-    /// A field of a query or of a posted form. One that is badly encoded counts as missing.
-    public static Optional<String> field(String encoded, String name) {
-        try {
-            return AMPERSAND
-                    .splitAsStream(encoded)
-                    .filter(pair -> pair.startsWith(name + "="))
-                    .findFirst()
-                    .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
 
-/// What somebody is told whose account or room a chat does not vouch for.
+/// The refusals for an account or a room that a chat does not confirm as eligible.
 ///
 /// - `chat`: as people call it
 /// - `room`: the sentence that says where to go instead

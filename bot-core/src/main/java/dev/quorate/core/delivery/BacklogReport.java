@@ -1,10 +1,10 @@
 package dev.quorate.core.delivery;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.delivery.Sender.PostedMessage;
 import dev.quorate.core.layout.Line;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -47,7 +47,7 @@ final class BacklogReport<M> {
         this.threads = threads;
         rendering = context.rendering();
         chat = context.dialect().name();
-        gap = context.outbox().metadata(context.dialect().chat(), key()).flatMap(Gap::of);
+        gap = threads.stored(key()).flatMap(Gap::of);
     }
 
     /// Checks whether an entry written at this time has been waiting for earlier ones.
@@ -94,7 +94,7 @@ final class BacklogReport<M> {
     }
 
     private Instant done() {
-        threads.delivered(List.of(), Map.of(key(), ""));
+        threads.store(Map.of(key(), ""));
         gap = Optional.empty();
         return sender.now();
     }
@@ -103,7 +103,7 @@ final class BacklogReport<M> {
         var outage = sender.lastOutage()
                 .filter(known ->
                         !known.to().isBefore(gap.from()) && !known.from().isAfter(gap.to()));
-        var lines = gap.lines() == 1 ? "1 line above was" : gap.lines() + " lines above were";
+        var lines = Amounts.count(gap.lines(), "line above was", "lines above were");
         return Line.of((outage.isPresent() ? "I could not reach " : "I could not post to ") + chat + " from ")
                 .andTime(outage.map(known -> known.from()).orElse(gap.from()))
                 .and(" to ")

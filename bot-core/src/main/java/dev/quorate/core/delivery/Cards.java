@@ -97,18 +97,21 @@ final class Cards<M> {
                 inThread, inThread.isPresent(), () -> laidOut(card.newest), Key.of(card.first), card.written);
         return switch (posted) {
             case Result.Done<PostedMessage>(var sent) -> {
-                var metadata =
-                        new HashMap<>(threads.remember(card.newest, card.place, sent.id(), inThread.orElse(sent.id())));
-                metadata.putAll(plans.onCard(card.newest, sent));
-                threads.delivered(List.of(), metadata);
+                storePosted(card, sent, inThread);
                 card.opens = false;
-                card.isShown = !sent.wasFound();
                 opened.run();
                 yield sender.now();
             }
             case Result.Later<PostedMessage>(var pause) -> sender.after(pause);
             case Result.Refused<PostedMessage> no -> refused(card, no.error());
         };
+    }
+
+    private void storePosted(Waiting card, PostedMessage sent, Optional<String> thread) {
+        var metadata = new HashMap<>(threads.remember(card.newest, card.place, sent.id(), thread.orElse(sent.id())));
+        metadata.putAll(plans.onCard(card.newest, sent));
+        threads.store(metadata);
+        card.isShown = !sent.wasFound();
     }
 
     private Instant refused(Waiting card, String error) {
@@ -119,17 +122,18 @@ final class Cards<M> {
 
     /// Posts text instead of a refused card. The run is still reported in lines, and in the other chats.
     private Instant aside(Waiting card, String error, Runnable opened) {
+        var plan = card.newest.request().plan();
         var words = rendering.words(FallbackText.first(
                 chat + " refused the card of this plan, " + error + ". All of it is in the file below, and"
                         + " typed commands still work. "
-                        + card.newest.request().plan().title() + ": say `approve "
-                        + card.newest.request().plan().digest().brief() + "` or `deny "
-                        + card.newest.request().plan().digest().brief() + " because ...`."));
+                        + plan.title() + ": say `approve "
+                        + plan.digest().brief() + "` or `deny "
+                        + plan.digest().brief() + " because ...`."));
         return switch (sender.post(Optional.empty(), false, () -> words, Key.of(card.first, "plain"), card.written)) {
             case Result.Done<PostedMessage>(var sent) -> {
                 var metadata = new HashMap<>(threads.remember(card.newest, card.place, sent.id(), sent.id()));
                 metadata.putAll(WholePlans.withoutCard(card.newest));
-                threads.delivered(List.of(), metadata);
+                threads.store(metadata);
                 card.opens = false;
                 card.isShown = true;
                 opened.run();
@@ -178,7 +182,7 @@ final class Cards<M> {
             return reopened(card);
         }
         var isRefused = card.refused.isPresent();
-        if (isRefused && isOpen(card.newest)) {
+        if (isRefused && card.newest.state() == RunState.WAITING) {
             // The posted message shows the plan or says where it is. It must stay until the plan is decided.
             return shown(card);
         }
@@ -214,11 +218,7 @@ final class Cards<M> {
         var key = Key.of(card.entries.getFirst(), "again");
         return switch (sender.post(root, root.isPresent(), () -> laidOut(card.newest), key, card.written)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                var metadata =
-                        new HashMap<>(threads.remember(card.newest, card.place, sent.id(), root.orElse(sent.id())));
-                metadata.putAll(plans.onCard(card.newest, sent));
-                threads.delivered(List.of(), metadata);
-                card.isShown = !sent.wasFound();
+                storePosted(card, sent, root);
                 yield sender.now();
             }
             case Result.Later<PostedMessage>(var pause) -> sender.after(pause);
@@ -264,9 +264,5 @@ final class Cards<M> {
 
     boolean isEmpty() {
         return waiting.isEmpty();
-    }
-
-    static boolean isOpen(Card card) {
-        return card.state() == RunState.WAITING;
     }
 }

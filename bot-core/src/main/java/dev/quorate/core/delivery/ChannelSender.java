@@ -57,7 +57,7 @@ final class ChannelSender<M> {
         cards = new Cards<>(sender, threads, context, mentions);
         logs = new HostLogs<>(sender, threads, context, late);
         pictures = new Pictures<>(sender, threads, context);
-        lines = new Lines<>(sender, threads, context, late, this::toRemember);
+        lines = new Lines<>(sender, threads, context, late, this::toRemember, this::delivered);
     }
 
     /// Adds an entry that was already waiting when this process started.
@@ -97,7 +97,7 @@ final class ChannelSender<M> {
             return next;
         }
         var rest = logs.isEmpty() ? pictures.turn() : logs.turn();
-        if (rest.isAfter(now) && logs.isEmpty() && cards.isEmpty() && rest.equals(NextTurn.NEVER)) {
+        if (logs.isEmpty() && cards.isEmpty() && rest.equals(NextTurn.NEVER)) {
             rest = late.turn();
         }
         return NextTurn.sooner(next, rest);
@@ -185,7 +185,7 @@ final class ChannelSender<M> {
             case null -> NextTurn.NEVER;
             case Item.Opening(var run) -> cards.open(run, waiting::removeFirst);
             case Item.Attachments(var run, var until) -> attached(run, until);
-            case Item.Line _ -> lines.turn(firstLines(), this::delivered);
+            case Item.Line _ -> lines.turn(firstLines());
         };
     }
 

@@ -16,10 +16,8 @@ public interface ChatClient<M> {
     /// Shows a message to one person only. Chats do not store it, so the person may never see it.
     Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, M message);
 
-    /// Like `ephemeral`, for a secret: it never falls back to a public message.
-    default Result<Privately> confide(String channel, String user, Optional<String> thread, M message) {
-        return new Result.Refused<>("no private messages", "Use another chat.", Result.Reach.MESSAGE);
-    }
+    /// Shows a secret to one person. It never falls back to a public message.
+    Result<Privately> confide(String channel, String user, Optional<String> thread, M message);
 
     /// Where a secret was shown.
     enum Privately {
@@ -34,9 +32,7 @@ public interface ChatClient<M> {
     Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since);
 
     /// Returns a URL that opens one of our messages; empty if the chat has none or does not answer.
-    default Optional<String> link(String channel, String id) {
-        return Optional.empty();
-    }
+    Optional<String> link(String channel, String id);
 
     default Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
         var found = readBack(channel, thread, Instant.EPOCH)

@@ -72,7 +72,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
 
     /// Needs neither the store nor a `start`. Returns immediately.
     void sendUnstored(Place place, Notice.Incident incident) {
-        unstored.computeIfAbsent(Threads.channel(place), channel -> {
+        unstored.computeIfAbsent(place.channel(), channel -> {
                     var sender = new UnstoredSender<>(channel, context);
                     begin(sender::turn);
                     return sender;

@@ -34,13 +34,11 @@ final class Dispatcher<M> {
     /// Distributes all waiting entries before any sender has its first turn. Otherwise a fast sender could split
     /// entries that belong together.
     void open() {
-        var waiting = page();
-        while (!waiting.isEmpty()) {
+        for (var waiting = page(); !waiting.isEmpty(); waiting = page()) {
             for (var entry : waiting) {
                 sender(entry.outgoing().place()).addFromBefore(entry);
                 sorted = entry.number();
             }
-            waiting = page();
         }
         context.journal().open().forEach(this::stillOpen);
         context.journal().runs().stream().limit(RECENT).forEach(this::owedPicture);
@@ -49,21 +47,19 @@ final class Dispatcher<M> {
 
     /// Distributes new entries. Returns false if some must wait because a sender's queue is full.
     boolean sort() {
-        var waiting = page();
-        while (!waiting.isEmpty()) {
+        for (var waiting = page(); !waiting.isEmpty(); waiting = page()) {
             for (var entry : waiting) {
                 if (!accepted(entry)) {
                     return false;
                 }
                 sorted = entry.number();
             }
-            waiting = page();
         }
         return true;
     }
 
     private boolean accepted(OutboxEntry entry) {
-        var channel = Threads.channel(entry.outgoing().place());
+        var channel = entry.outgoing().place().channel();
         var isNew = !senders.containsKey(channel);
         var sender = sender(entry.outgoing().place());
         var accepted = sender.add(entry);
@@ -78,7 +74,7 @@ final class Dispatcher<M> {
     }
 
     private ChannelSender<M> sender(Place place) {
-        return senders.computeIfAbsent(Threads.channel(place), channel -> new ChannelSender<>(channel, context));
+        return senders.computeIfAbsent(place.channel(), channel -> new ChannelSender<>(channel, context));
     }
 
     private void stillOpen(RunId run) {

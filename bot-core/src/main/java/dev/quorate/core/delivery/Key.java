@@ -19,6 +19,11 @@ public record Key(long entry, List<Long> with, String part) {
         return new Key(entry, List.of(), part);
     }
 
+    /// Returns a text that is equal for two keys of the same message.
+    String messageName() {
+        return entry + "/" + part;
+    }
+
     public boolean isSameMessage(Key other) {
         return entry == other.entry && part.equals(other.part);
     }

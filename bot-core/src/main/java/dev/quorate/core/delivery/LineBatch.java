@@ -12,10 +12,6 @@ import java.util.function.Function;
 record LineBatch<M>(M message, Key key) {
     static final int MOST = 12;
 
-    static <M> LineBatch<M> alone(OutboxEntry entry, M message) {
-        return new LineBatch<>(message, Key.of(entry.number()));
-    }
-
     /// Combines as many outbox entries as one message holds, at least the first.
     ///
     /// - `rendered`: returns empty for an outbox entry that must be sent alone

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,18 +24,16 @@ import org.slf4j.LoggerFactory;
 final class Lines<M> {
     private static final Logger LOG = LoggerFactory.getLogger(Lines.class);
 
-    /// Supplies extra metadata to store when an outbox entry is delivered.
-    interface AlsoRemember {
-        Map<String, String> with(OutboxEntry entry);
-    }
-
     private final Sender<M> sender;
     private final Threads threads;
     private final Rendering<M> rendering;
     private final BacklogReport<M> late;
     private final String chat;
     private final DeliveryContext<M> context;
-    private final AlsoRemember also;
+    /// Supplies more metadata to store when an outbox entry is delivered.
+    private final Function<OutboxEntry, Map<String, String>> extraMetadata;
+
+    private final Consumer<List<OutboxEntry>> onDelivered;
 
     private final Map<Long, List<String>> called = new HashMap<>();
 
@@ -49,36 +49,38 @@ final class Lines<M> {
     /// Set when a combined message was refused. Any of its entries may be the cause, so the first is retried alone.
     private boolean goesAlone;
 
-    Lines(Sender<M> sender, Threads threads, DeliveryContext<M> context, BacklogReport<M> late, AlsoRemember also) {
+    Lines(
+            Sender<M> sender,
+            Threads threads,
+            DeliveryContext<M> context,
+            BacklogReport<M> late,
+            Function<OutboxEntry, Map<String, String>> extraMetadata,
+            Consumer<List<OutboxEntry>> onDelivered) {
         this.sender = sender;
         this.threads = threads;
         rendering = context.rendering();
         chat = context.dialect().name();
         this.late = late;
         this.context = context;
-        this.also = also;
+        this.extraMetadata = extraMetadata;
+        this.onDelivered = onDelivered;
     }
 
-    /// Posts the first of these entries and any that can share its message. They leave `waiting` once delivered.
+    /// Posts the first of these entries and any that can share its message. `onDelivered` is told of them.
     /// An answer that needs a file is posted for all to read, because no chat shows a file to one person.
-    Instant turn(List<OutboxEntry> first, Settled settled) {
+    Instant turn(List<OutboxEntry> first) {
         var entry = first.getFirst();
         var asker = threads.asked(entry.outgoing().place())
                 .filter(_ -> notice(entry).audience() == Notice.Audience.ASKER
                         && rendered(entry).file().isEmpty());
-        return asker.isPresent() ? whispered(entry, asker.get(), settled) : said(entry, first, settled);
+        return asker.isPresent() ? whispered(entry, asker.get()) : said(entry, first);
     }
 
-    /// Notifies the owner of the queue that these entries are delivered.
-    interface Settled {
-        void entries(List<OutboxEntry> entries);
-    }
-
-    private Instant whispered(OutboxEntry entry, Asked asked, Settled settled) {
+    private Instant whispered(OutboxEntry entry, Asked asked) {
         var message = refused.map(why -> plain(entry, why))
                 .orElseGet(() -> rendered(entry).message());
         return switch (sender.ephemeral(asked.user(), asked.cardIn(), message, entry.at())) {
-            case Result.Done<Boolean> _ -> done(List.of(entry), Optional.empty(), settled);
+            case Result.Done<Boolean> _ -> done(List.of(entry), Optional.empty());
             case Result.Later<Boolean>(var pause) -> sender.after(pause);
             case Result.Refused<Boolean> no
             when no.reach() == Result.Reach.UNCLEAR && refused.isEmpty() -> {
@@ -91,12 +93,12 @@ final class Lines<M> {
                         entry.number(),
                         no.error(),
                         no.whatToDo());
-                yield done(List.of(entry), Optional.empty(), settled);
+                yield done(List.of(entry), Optional.empty());
             }
         };
     }
 
-    private Instant said(OutboxEntry entry, List<OutboxEntry> first, Settled settled) {
+    private Instant said(OutboxEntry entry, List<OutboxEntry> first) {
         var thread = threads.thread(entry.outgoing().place(), notice(entry));
         var rendered = rendered(entry);
         if (alreadySent.isEmpty()) {
@@ -123,8 +125,7 @@ final class Lines<M> {
                 first.stream()
                         .filter(one -> one.number() == entry.number() || carried.contains(one.number()))
                         .toList(),
-                thread,
-                settled);
+                thread);
     }
 
     /// Posts the message. Returns empty once it is posted, otherwise the time of the next turn.
@@ -132,7 +133,7 @@ final class Lines<M> {
             OutboxEntry entry, List<OutboxEntry> first, M message, Optional<String> thread, boolean mayShare) {
         var together = mayShare && !goesAlone && late.isBehind(entry.at())
                 ? LineBatch.of(first, one -> shared(one, thread), rendering::joined, message)
-                : LineBatch.alone(entry, message);
+                : new LineBatch<>(message, Key.of(entry.number()));
         return switch (sender.post(thread, false, together::message, together.key(), entry.at())) {
             case Result.Done<PostedMessage>(var sent) -> {
                 alreadySent = Optional.of(sent);
@@ -226,10 +227,10 @@ final class Lines<M> {
                 words + " (" + chat + " refused the whole of it, " + why.error() + "; it is in the record.)");
     }
 
-    private Instant done(List<OutboxEntry> entries, Optional<String> thread, Settled settled) {
+    private Instant done(List<OutboxEntry> entries, Optional<String> thread) {
         var metadata = new HashMap<String, String>();
         entries.forEach(entry -> {
-            metadata.putAll(also.with(entry));
+            metadata.putAll(extraMetadata.apply(entry));
             metadata.putAll(late.count(entry.at(), entry.number(), 1, thread));
         });
         var numbers = entries.stream().map(OutboxEntry::number).toList();
@@ -239,7 +240,7 @@ final class Lines<M> {
         goesAlone = false;
         numbers.forEach(called::remove);
         numbers.forEach(links::remove);
-        settled.entries(entries);
+        onDelivered.accept(entries);
         return sender.now();
     }
 
@@ -252,8 +253,7 @@ final class Lines<M> {
                     : rendering.line(notice(entry), entry.at(), calls);
         } catch (RuntimeException e) {
             LOG.error("outbox entry {} cannot be laid out", entry.number(), e);
-            return new Rendered<>(
-                    rendering.words(FallbackText.first(notice(entry).text())), Optional.empty());
+            return Rendered.of(rendering.words(FallbackText.first(notice(entry).text())));
         }
     }
 

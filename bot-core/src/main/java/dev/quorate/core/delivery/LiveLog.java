@@ -3,30 +3,17 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.delivery.Sender.PostedMessage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The one message that shows the last lines of a journal while its step runs, and head and tail when it is over.
-final class LiveLog<M> {
+record LiveLog<M>(Sender<M> sender, Threads threads, Rendering<M> rendering, BacklogReport<M> late) {
     private static final Logger LOG = LoggerFactory.getLogger(LiveLog.class);
     private static final Duration BETWEEN_EDITS = Duration.ofSeconds(3);
 
     /// This many edits are reserved for the cards.
     private static final int RESERVE = 3;
-
-    private final Sender<M> sender;
-    private final Threads threads;
-    private final Rendering<M> rendering;
-    private final BacklogReport<M> late;
-
-    LiveLog(Sender<M> sender, Threads threads, Rendering<M> rendering, BacklogReport<M> late) {
-        this.sender = sender;
-        this.threads = threads;
-        this.rendering = rendering;
-        this.late = late;
-    }
 
     /// Updates the log of a step that runs.
     Instant turn(HostLog log) {
@@ -73,7 +60,7 @@ final class LiveLog<M> {
             case Result.Later<String>(var pause) -> sender.after(pause);
             case Result.Refused<String> no -> {
                 LOG.error("the journal of {} is not watched any more: {}", log.name(), no.error());
-                threads.delivered(List.of(), Map.of("tail/" + log.name(), ""));
+                threads.store(Map.of("tail/" + log.name(), ""));
                 log.isFinished = true;
                 yield sender.now();
             }
@@ -83,7 +70,7 @@ final class LiveLog<M> {
     private Instant begun(HostLog log, Result.Certain<PostedMessage> result) {
         return switch (result) {
             case Result.Done<PostedMessage>(var sent) -> {
-                threads.delivered(List.of(), Map.of("tail/" + log.name(), threads.location(sent.id())));
+                threads.store(Map.of("tail/" + log.name(), threads.location(sent.id())));
                 yield sent.wasFound() ? sender.now() : shown(log);
             }
             case Result.Later<PostedMessage>(var pause) -> sender.after(pause);

@@ -72,8 +72,7 @@ final class LogFiles<M> {
         }
         var file = going.get();
         if (file.message().isPresent()) {
-            var until = told(file, file.message().get());
-            return until.orElseGet(() -> uploaded(file, done));
+            return told(file, file.message().get()).orElseGet(() -> uploaded(file, done));
         }
         var log = file.first();
         if (!log.isFinished && !liveLog.isMissed(log)) {
@@ -117,7 +116,7 @@ final class LogFiles<M> {
                     .orElse(0);
         }
         var extent = new Extent(first.first(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
-        threads.delivered(List.of(), Map.of("file/" + first.about().run(), extent.metadata()));
+        threads.store(Map.of("file/" + first.about().run(), extent.metadata()));
         return extent;
     }
 
@@ -167,10 +166,7 @@ final class LogFiles<M> {
     private Optional<Instant> told(PendingUpload<M> file, M message) {
         var metadataKey = "late/" + file.run();
         var value = String.valueOf(file.extent().first());
-        if (context.outbox()
-                .metadata(context.dialect().chat(), metadataKey)
-                .filter(value::equals)
-                .isPresent()) {
+        if (threads.stored(metadataKey).filter(value::equals).isPresent()) {
             return Optional.empty();
         }
         var key = Key.of(file.extent().first(), "late");
@@ -181,13 +177,13 @@ final class LogFiles<M> {
                 key,
                 file.first().begun())) {
             case Result.Done<PostedMessage> _ -> {
-                threads.delivered(List.of(), Map.of(metadataKey, value));
+                threads.store(Map.of(metadataKey, value));
                 yield Optional.of(sender.now());
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(sender.after(pause));
             case Result.Refused<PostedMessage> no -> {
                 LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
-                threads.delivered(List.of(), Map.of(metadataKey, value));
+                threads.store(Map.of(metadataKey, value));
                 yield Optional.of(sender.now());
             }
         };

@@ -46,17 +46,13 @@ final class Mentions<M> {
 
     /// Mentions the approvers of a waiting card once. Returns empty if there is nothing to wait for.
     Optional<Instant> turn(Card card, long entry, Instant written, Optional<Asked> asked) {
-        var asker = asked.map(Asked::user);
-        return switch (card.state()) {
-            case WAITING -> {
-                var members = members(card, asker);
-                yield members.isEmpty()
-                                || !sender.wall().isBefore(card.request().expires())
-                        ? Optional.empty()
-                        : once("called", card, () -> rendering.call(card, members), Key.of(entry, "call"), written);
-            }
-            case EXPIRED, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DONE, FAILED, DENIED, VOID -> Optional.empty();
-        };
+        if (card.state() != RunState.WAITING) {
+            return Optional.empty();
+        }
+        var members = members(card, asked.map(Asked::user));
+        return members.isEmpty() || !sender.wall().isBefore(card.request().expires())
+                ? Optional.empty()
+                : once("called", card, () -> rendering.call(card, members), Key.of(entry, "call"), written);
     }
 
     /// Sends the reminders that are due. Returns the time of the next turn.
@@ -101,7 +97,7 @@ final class Mentions<M> {
         }
         return switch (sender.post(threads.root(card.run()), false, message, key, written)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                threads.delivered(List.of(), Map.of(metadataKey, threads.location(sent.id())));
+                threads.store(Map.of(metadataKey, threads.location(sent.id())));
                 yield Optional.empty();
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(sender.after(pause));

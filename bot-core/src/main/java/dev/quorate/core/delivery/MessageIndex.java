@@ -21,7 +21,7 @@ public interface MessageIndex {
     /// Returns the card of the plan with this digest (64 hex digits); empty for a plan that we never showed.
     Optional<Posted> card(String digest);
 
-    /// Like `card`, for a press of one of our buttons. A card is visible a few milliseconds before we store its
+    /// Finds the card for a press of one of our buttons. A card is visible a few milliseconds before we store its
     /// message id. If the card is being posted, this waits for the id, for 1.5 seconds at most.
     default Optional<Posted> cardPressed(String digest, Clock clock) {
         var card = card(digest);

@@ -99,7 +99,7 @@ final class Pictures<M> {
     }
 
     private Instant done(RunId run, String how) {
-        threads.delivered(List.of(), Map.of(metadataKey(run), how));
+        threads.store(Map.of(metadataKey(run), how));
         owed.removeFirst();
         drawn = Optional.empty();
         return sender.now();

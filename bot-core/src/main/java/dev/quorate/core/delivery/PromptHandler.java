@@ -36,7 +36,7 @@ public record PromptHandler<M>(MessageHandler handler, ChatClient<M> client, Ren
         } catch (RuntimeException e) {
             LOG.error("what {} said could not be kept", incoming.account(), e);
             client.ephemeral(
-                    Threads.channel(incoming.place()),
+                    incoming.place().channel(),
                     incoming.account().id(),
                     dialect.asked(incoming.place()).flatMap(Dialect.Asked::cardIn),
                     rendering.words(NOT_KEPT));

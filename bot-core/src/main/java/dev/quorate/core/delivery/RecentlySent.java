@@ -13,22 +13,18 @@ final class RecentlySent {
     private final Map<String, PostedMessage> posted = new LinkedHashMap<>();
 
     void markPosted(String id, Key key) {
-        posted.put(name(key), new PostedMessage(id, key, true));
+        posted.put(key.messageName(), new PostedMessage(id, key, true));
         if (posted.size() > MOST) {
             posted.remove(posted.keySet().iterator().next());
         }
     }
 
     Optional<PostedMessage> find(Key key) {
-        return Optional.ofNullable(posted.get(name(key)));
+        return Optional.ofNullable(posted.get(key.messageName()));
     }
 
     /// Forgets a message that was deleted or cannot be edited any more, so that the next post creates a new one.
     void isGone(String id) {
         posted.values().removeIf(sent -> sent.id().equals(id));
-    }
-
-    private static String name(Key key) {
-        return key.entry() + "/" + key.part();
     }
 }

@@ -38,7 +38,7 @@ public final class Relay {
     }
 
     /// Shows the entries since the last call; on the first call, all that are kept. Returns true if earlier lines may
-    /// be missing, because more arrived than are kept. Throws a JournalException while the store is unavailable.
+    /// be missing, because more arrived than are kept. Throws while the store is unavailable.
     public boolean bring() {
         var count = 0;
         for (var page = page(); !page.isEmpty(); page = page()) {

@@ -22,14 +22,10 @@ public interface Rendering<M> {
     Rendered<M> line(Notice notice);
 
     /// Renders a notice for a run's thread, with its time and the people to mention.
-    default Rendered<M> line(Notice notice, Instant at, List<String> calls) {
-        return line(notice);
-    }
+    Rendered<M> line(Notice notice, Instant at, List<String> calls);
 
-    /// Renders the answer to a repeated ask, with a link to the card at `url`.
-    default Rendered<M> linked(Notice.AlreadyAsked asked, String url) {
-        return line(asked);
-    }
+    /// Renders the answer to a repeated request for a plan, with a link to the card at `url`.
+    Rendered<M> linked(Notice.AlreadyAsked asked, String url);
 
     /// Combines two messages, each keeping its own lines; empty if the result would be too long.
     Optional<M> joined(M first, M next);
@@ -57,12 +53,8 @@ public interface Rendering<M> {
     M words(String text);
 
     /// A sentence of our own, and a link of our own.
-    default M words(String text, Sheet.Link link) {
-        return words(text + " " + link.url());
-    }
+    M words(String text, Sheet.Link link);
 
     /// The same for a sentence with times in it, which a chat may show in the reader's own zone.
-    default M words(Line line) {
-        return words(line.plain());
-    }
+    M words(Line line);
 }

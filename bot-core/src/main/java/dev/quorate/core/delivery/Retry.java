@@ -3,27 +3,70 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Repeats a call to a chat until it answers, with growing waits of at most a minute.
+/// Keeps the inbound connection of a chat up. It owns the thread and the state of the connection, and repeats calls
+/// until the chat answers, with growing waits of at most a minute.
 public final class Retry {
     private static final Logger LOG = LoggerFactory.getLogger(Retry.class);
     private static final Duration FIRST = Duration.ofMillis(250);
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
+    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
+
     private final String chat;
     private final Clock clock;
-    private final Consumer<ConnectionState> reach;
+    private volatile ConnectionState state = new ConnectionState.Connecting("not started");
+    private volatile Optional<Thread> thread = Optional.empty();
+    private volatile boolean stopped;
 
-    /// - `chat`: the name shown to people, `Slack`
-    /// - `reach`: receives each change of the connection state
-    public Retry(String chat, Clock clock, Consumer<ConnectionState> reach) {
+    /// Connects, and reconnects until it is interrupted.
+    public interface Loop {
+        void run() throws InterruptedException;
+    }
+
+    /// `chat` is the name shown to people, `Slack`.
+    public Retry(String chat, Clock clock) {
         this.chat = chat;
         this.clock = clock;
-        this.reach = reach;
+    }
+
+    public void start(String threadName, Loop loop) {
+        thread = Optional.of(Thread.ofVirtual().name(threadName).start(() -> {
+            try {
+                loop.run();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    /// Interrupts the loop and waits for its end, for `longest` at most.
+    public void stop(Duration longest) {
+        stopped = true;
+        try {
+            if (thread.isPresent()) {
+                thread.get().interrupt();
+                thread.get().join(longest);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// A loop must ask this too, because a chat's SDK can swallow the interrupt.
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    public ConnectionState state() {
+        return state;
+    }
+
+    public void report(ConnectionState now) {
+        state = now;
     }
 
     /// Retries until the chat answers. Returns empty if it refuses.
@@ -35,7 +78,7 @@ public final class Retry {
                 }
                 case Result.Refused<T>(_, var advice, _) -> {
                     LOG.error("{}: {}", chat, advice);
-                    reach.accept(new ConnectionState.Refused(advice));
+                    report(new ConnectionState.Refused(advice));
                     return Optional.empty();
                 }
                 case Result.Later<T>(var wait) -> waitFor(wait, "it asks me to wait for " + wait.toSeconds() + " s");
@@ -47,11 +90,11 @@ public final class Retry {
 
     private void waitFor(Duration time, String why) throws InterruptedException {
         LOG.warn("{} is not reached yet: {}", chat, why);
-        reach.accept(new ConnectionState.Connecting(why));
+        report(new ConnectionState.Connecting(why));
         clock.pause(time);
     }
 
-    /// Like `until`, but retries a refusal every minute. For problems that can be fixed without restarting the bot.
+    /// Also retries a refusal, every minute. For problems that can be fixed without restarting the bot.
     public <T> T untilAllowed(Supplier<Result<T>> question) throws InterruptedException {
         var answer = until(question);
         while (answer.isEmpty()) {
@@ -66,6 +109,11 @@ public final class Retry {
         if (tries > 0) {
             clock.pause(afterTries(tries));
         }
+    }
+
+    /// Returns the number of failed tries after a session has ended. A short session counts as one more.
+    public static int countTries(int before, Duration lived) {
+        return lived.compareTo(SHORT_LIFE) >= 0 ? 0 : before + 1;
     }
 
     public static Duration afterTries(int tries) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -101,13 +102,10 @@ final class Sender<M> {
                     since.get(),
                     written,
                     ours -> ours.key().filter(key::isSameMessage).isPresent());
-            if (!(looked instanceof Result.Done<Optional<Ours>>(var found))) {
-                return passed(looked);
-            }
-            unconfirmed.settle(key);
-            if (found.isPresent()) {
-                return new Result.Done<>(
-                        new PostedMessage(found.get().id(), found.get().key().orElse(key), true));
+            var answer = settle(
+                    key, looked, ours -> new PostedMessage(ours.id(), ours.key().orElse(key), true));
+            if (answer.isPresent()) {
+                return answer.get();
             }
         }
         posts.tryTake(now());
@@ -167,12 +165,9 @@ final class Sender<M> {
                     since.get(),
                     written,
                     ours -> ours.fileTitles().contains(file.title()));
-            if (!(looked instanceof Result.Done<Optional<Ours>>(var found))) {
-                return passed(looked);
-            }
-            unconfirmed.settle(key);
-            if (found.isPresent()) {
-                return new Result.Done<>(found.get().id());
+            var answer = settle(key, looked, Ours::id);
+            if (answer.isPresent()) {
+                return answer.get();
             }
         }
         if (!limits.uploads().tryTake(now())) {
@@ -270,11 +265,16 @@ final class Sender<M> {
                 : Optional.empty();
     }
 
-    private static <T> Certain<T> passed(Certain<Optional<Ours>> looked) {
-        return switch (looked) {
-            case Result.Done<Optional<Ours>> _ -> throw new IllegalStateException("it was found out");
-            case Result.Later<Optional<Ours>>(var pause) -> new Result.Later<>(pause);
-            case Result.Refused<Optional<Ours>> no -> new Result.Refused<>(no.error(), no.whatToDo(), no.reach());
+    /// Settles an unconfirmed message by what was read back. Returns empty if it is not there, and so may be sent.
+    private <T> Optional<Certain<T>> settle(Key key, Certain<Optional<Ours>> lookup, Function<Ours, T> value) {
+        return switch (lookup) {
+            case Result.Done<Optional<Ours>>(var found) -> {
+                unconfirmed.settle(key);
+                yield found.map(ours -> new Result.Done<>(value.apply(ours)));
+            }
+            case Result.Later<Optional<Ours>>(var pause) -> Optional.of(new Result.Later<>(pause));
+            case Result.Refused<Optional<Ours>>(var error, var whatToDo, var scope) ->
+                Optional.of(new Result.Refused<>(error, whatToDo, scope));
         };
     }
 

@@ -51,10 +51,6 @@ final class Threads implements IncidentMessages.Locations {
                 .map(parts -> new MessageIndex.Posted(parts[0], parts[1]));
     }
 
-    static String channel(Place place) {
-        return place.channel();
-    }
-
     static Optional<RunId> run(Notice notice) {
         return switch (notice) {
             case Notice.CardShown(var card) -> Optional.of(card.run());
@@ -119,7 +115,7 @@ final class Threads implements IncidentMessages.Locations {
 
     /// The account that asked for it.
     Optional<String> asker(RunId run) {
-        return outbox.metadata(dialect.chat(), "asker/" + run);
+        return stored("asker/" + run);
     }
 
     Optional<String> tail(String name) {
@@ -128,12 +124,12 @@ final class Threads implements IncidentMessages.Locations {
 
     /// Returns the outbox entry that ended the run's latest step, or 0. Journals before it are complete.
     long over(RunId run) {
-        return outbox.metadata(dialect.chat(), "over/" + run).map(Long::valueOf).orElse(0L);
+        return stored("over/" + run).map(Long::valueOf).orElse(0L);
     }
 
     /// Returns the run's journal file that is being uploaded.
     Optional<Extent> file(RunId run) {
-        return outbox.metadata(dialect.chat(), "file/" + run).flatMap(Extent::of);
+        return stored("file/" + run).flatMap(Extent::of);
     }
 
     boolean has(String key) {
@@ -145,7 +141,7 @@ final class Threads implements IncidentMessages.Locations {
     }
 
     private Optional<String> here(String key) {
-        return outbox.metadata(dialect.chat(), key)
+        return stored(key)
                 .filter(stored -> stored.startsWith(channel + " "))
                 .map(stored -> stored.substring(channel.length() + 1));
     }
@@ -158,7 +154,7 @@ final class Threads implements IncidentMessages.Locations {
     void expect(Card card) {
         var plan = planKey(card.request().plan().digest().hex());
         if (!has(plan)) {
-            delivered(List.of(), Map.of(plan, card.run().value()));
+            store(Map.of(plan, card.run().value()));
         }
     }
 
@@ -175,5 +171,9 @@ final class Threads implements IncidentMessages.Locations {
 
     void delivered(List<Long> entries, Map<String, String> metadata) {
         outbox.delivered(dialect.chat(), entries, metadata);
+    }
+
+    void store(Map<String, String> metadata) {
+        delivered(List.of(), metadata);
     }
 }

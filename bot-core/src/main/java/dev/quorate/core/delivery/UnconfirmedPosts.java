@@ -27,12 +27,12 @@ final class UnconfirmedPosts {
     }
 
     void brokeOff(Key key, Instant now) {
-        brokenOff.putIfAbsent(name(key), now.minus(CLOCKS_DIFFER));
+        brokenOff.putIfAbsent(key.messageName(), now.minus(CLOCKS_DIFFER));
     }
 
     /// Returns the earliest time at which the message may have been posted, or empty if it cannot have been.
     Optional<Instant> since(Key key, Instant written) {
-        var found = Optional.ofNullable(brokenOff.get(name(key)));
+        var found = Optional.ofNullable(brokenOff.get(key.messageName()));
         return found.isPresent() || key.entry() > lastBefore || settled.contains(settledAs(key))
                 ? found
                 : Optional.of(earliest(written));
@@ -40,22 +40,18 @@ final class UnconfirmedPosts {
 
     /// Marks a message as settled: it is known not to exist, or it exists and has been handled.
     void settle(Key key) {
-        brokenOff.remove(name(key));
+        brokenOff.remove(key.messageName());
         if (key.entry() <= lastBefore) {
             settled.add(settledAs(key));
         }
     }
 
-    /// Returns the time of writing by whichever of the two clocks is behind.
+    /// Returns the earliest time that the chat's clock may have shown when the entry was written.
     static Instant earliest(Instant written) {
         return written.minus(CLOCKS_DIFFER);
     }
 
     private static String settledAs(Key key) {
-        return IN_ORDER.contains(key.part()) ? key.part() : name(key);
-    }
-
-    private static String name(Key key) {
-        return key.entry() + "/" + key.part();
+        return IN_ORDER.contains(key.part()) ? key.part() : key.messageName();
     }
 }

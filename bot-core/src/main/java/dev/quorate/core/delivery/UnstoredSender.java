@@ -14,13 +14,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends those of the watch's messages to a channel that the outbox could not take. The channel's own sender stands
-/// still
-/// meanwhile, because it cannot note what it has sent.
+/// Sends those of the watch's messages to a channel that the outbox could not take. The channel's own sender
+/// pauses meanwhile, because it cannot store what it has sent.
 final class UnstoredSender<M> implements IncidentMessages.Locations {
     private static final Logger LOG = LoggerFactory.getLogger(UnstoredSender.class);
 
-    /// During one call to the chat. That is several messages for each of the most clusters that a bot may watch.
+    /// Bounds what can arrive during one call: several messages for each cluster of the largest configuration.
     private static final int MOST_WAITING = 10_000;
 
     private record Arrived(Place place, Notice.Incident incident) {}

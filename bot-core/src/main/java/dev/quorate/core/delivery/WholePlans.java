@@ -54,7 +54,7 @@ final class WholePlans<M> {
     }
 
     private void remember(RunId run, ShownAt where) {
-        threads.delivered(List.of(), where.metadata(run));
+        threads.store(where.metadata(run));
     }
 
     /// Returns the metadata for a posted card. A card found by reading back counts only after it has been updated.
@@ -216,7 +216,7 @@ final class WholePlans<M> {
         return switch (sender.post(
                 threads.root(card.run()), false, () -> words, Key.of(entry, "unreadable"), written)) {
             case Result.Done<PostedMessage>(var sent) -> {
-                threads.delivered(List.of(), Map.of(metadataKey, threads.location(sent.id())));
+                threads.store(Map.of(metadataKey, threads.location(sent.id())));
                 yield settled(card);
             }
             case Result.Later<PostedMessage>(var pause) -> Optional.of(sender.after(pause));

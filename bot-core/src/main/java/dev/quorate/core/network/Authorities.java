@@ -75,9 +75,8 @@ public final class Authorities {
         }
     }
 
-    /// Returns the certificates in a PEM or DER file, and none if it cannot be read. One that Java cannot parse does
-    /// not
-    /// cost the others.
+    /// Returns the certificates in a PEM or DER file, and none if it cannot be read. Skips one that Java
+    /// cannot parse.
     public static List<Certificate> in(Path file) {
         if (!Files.isRegularFile(file)) {
             return List.of();

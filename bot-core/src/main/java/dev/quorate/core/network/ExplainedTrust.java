@@ -72,7 +72,7 @@ final class ExplainedTrust extends X509ExtendedTrustManager {
                 refusal);
     }
 
-    /// The server chose these words.
+    /// Truncates and cleans a text that the server controls.
     private static String shown(String text) {
         return text.substring(0, Math.min(text.length(), LONGEST_NAME)).replaceAll("\\p{C}", "?");
     }

@@ -52,6 +52,11 @@ public final class Network {
         return proxies.to(Destination.of(url));
     }
 
+    /// Returns the value of the header `Proxy-Authorization`, if the URL's proxy has a login.
+    public Optional<String> proxyLogin(URI url) {
+        return proxyFor(url).flatMap(WebProxy::authorization);
+    }
+
     public ProxySelector selector() {
         return proxies;
     }
@@ -64,15 +69,15 @@ public final class Network {
         return trust;
     }
 
-    /// Begins a client of Java. Its requests must begin with `request`.
+    /// Returns a builder for Java's HTTP client. Its requests must be built by this class too.
     public HttpClient.Builder client() {
         return HttpClient.newBuilder().proxy(proxies).sslContext(tls);
     }
 
-    /// Begins a request with the proxy's login. Java's client gives that header to the proxy alone.
+    /// Returns a request builder with the proxy's login. Java's client gives that header to the proxy alone.
     public HttpRequest.Builder request(URI url) {
         var request = HttpRequest.newBuilder(url);
-        proxyFor(url).flatMap(WebProxy::authorization).ifPresent(login -> request.header("Proxy-Authorization", login));
+        proxyLogin(url).ifPresent(login -> request.header("Proxy-Authorization", login));
         return request;
     }
 

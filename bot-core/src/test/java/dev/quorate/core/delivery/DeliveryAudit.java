@@ -36,7 +36,7 @@ final class DeliveryAudit {
 
     private static List<String> channels(VirtualDispatcher post) {
         return post.outbox.all().stream()
-                .map(entry -> Threads.channel(entry.place()))
+                .map(entry -> entry.place().channel())
                 .distinct()
                 .toList();
     }
@@ -51,7 +51,7 @@ final class DeliveryAudit {
     /// Lines are those texts that an outbox entry has; a message may hold several.
     private void lines(String channel) {
         var written = entries.stream()
-                .filter(entry -> Threads.channel(entry.place()).equals(channel))
+                .filter(entry -> entry.place().channel().equals(channel))
                 .map(entry -> entry.notice())
                 .filter(notice -> !(notice instanceof Notice.CardShown) && !(notice instanceof Notice.HostLines))
                 .map(Notice::text)

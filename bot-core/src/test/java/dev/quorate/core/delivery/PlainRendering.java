@@ -2,9 +2,12 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.GapMarker;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -45,6 +48,16 @@ final class PlainRendering implements Rendering<String> {
         return notice instanceof Notice.PlanPreviewed
                 ? new Rendered<>(words("preview"), Optional.of(new Document("plan.txt", "The plan", "all of it")))
                 : new Rendered<>(words(notice.text()), Optional.empty());
+    }
+
+    @Override
+    public Rendered<String> line(Notice notice, Instant at, List<String> calls) {
+        return line(notice);
+    }
+
+    @Override
+    public Rendered<String> linked(Notice.AlreadyAsked asked, String url) {
+        return line(asked);
     }
 
     @Override
@@ -96,5 +109,15 @@ final class PlainRendering implements Rendering<String> {
     @Override
     public String words(String text) {
         return text;
+    }
+
+    @Override
+    public String words(String text, Sheet.Link link) {
+        return text + " " + link.url();
+    }
+
+    @Override
+    public String words(Line line) {
+        return line.plain();
     }
 }

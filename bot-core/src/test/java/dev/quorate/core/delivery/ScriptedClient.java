@@ -297,4 +297,14 @@ final class ScriptedClient implements ChatClient<String> {
     private static Result<String> done(String ts) {
         return new Result.Done<>(ts);
     }
+
+    @Override
+    public Result<Privately> confide(String channel, String user, Optional<String> thread, String message) {
+        return new Result.Refused<>("no private messages", "Use another chat.", Result.Reach.MESSAGE);
+    }
+
+    @Override
+    public Optional<String> link(String channel, String id) {
+        return Optional.empty();
+    }
 }

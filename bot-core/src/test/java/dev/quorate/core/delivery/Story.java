@@ -22,7 +22,7 @@ record Story(VirtualDispatcher post, RunId run, Place place) {
     }
 
     String channel() {
-        return Threads.channel(place);
+        return place.channel();
     }
 
     void card(long millis, RunState state, String last) {

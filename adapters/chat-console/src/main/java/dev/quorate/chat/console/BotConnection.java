@@ -1,14 +1,10 @@
 package dev.quorate.chat.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -99,10 +95,7 @@ final class BotConnection implements AutoCloseable {
     }
 
     private synchronized void send(String line) throws IOException {
-        var bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
+        Wire.writeLine(channel, line);
     }
 
     /// Sends a line without retrying. The reading thread notices a broken connection and reports it.
@@ -141,10 +134,8 @@ final class BotConnection implements AutoCloseable {
                     dispatch(Wire.JSON.readTree(text));
                 }
             }
-        } catch (JsonProcessingException e) {
-            // The peer does not speak our protocol. Treat the connection as broken.
         } catch (IOException e) {
-            // The connection broke; the caller reconnects.
+            // The connection broke, or the peer does not speak our protocol. The caller reconnects.
         }
     }
 
@@ -159,9 +150,8 @@ final class BotConnection implements AutoCloseable {
         } else if (json.has("heard")) {
             events.accept(new Heard(json.path("heard").asText()));
         } else if (json.has("candidates")) {
-            var lines = new ArrayList<String>();
-            json.path("candidates").forEach(line -> lines.add(line.asText()));
-            events.accept(new Candidates(lines));
+            var lines = json.path("candidates").valueStream().map(JsonNode::asText);
+            events.accept(new Candidates(lines.toList()));
         } else {
             var line = new ChatLine(json);
             lastSeen = Math.max(lastSeen, line.number());

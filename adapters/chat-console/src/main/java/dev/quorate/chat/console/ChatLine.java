@@ -5,9 +5,6 @@ import java.util.Set;
 
 /// A line of a room as the client received it. An absent field reads as an empty string, or as 0 for a number.
 record ChatLine(JsonNode json) {
-    /// The field with what a thread shows in place of this line. It is part of the protocol only, not of `--json`.
-    static final String BRIEF = "brief";
-
     private static final Set<String> OVER_BADLY = Set.of("failed", "denied", "expired", "void");
     private static final Set<String> WANTS_SOMEBODY = Set.of("needs-person", "stopped");
 
@@ -62,16 +59,10 @@ record ChatLine(JsonNode json) {
 
     /// Checks whether this person has approved the card and more approvals are needed.
     boolean lacksOthersThan(String person) {
-        return json.path("missing").asInt(0) > 0 && hasYesOf(person);
-    }
-
-    private boolean hasYesOf(String person) {
-        for (var vote : json.path("votes")) {
-            if (vote.path("yes").asBoolean(false)
-                    && vote.path("person").asText("").equals(person)) {
-                return true;
-            }
-        }
-        return false;
+        return json.path("missing").asInt(0) > 0
+                && json.path("votes")
+                        .valueStream()
+                        .anyMatch(vote -> vote.path("yes").asBoolean(false)
+                                && vote.path("person").asText("").equals(person));
     }
 }

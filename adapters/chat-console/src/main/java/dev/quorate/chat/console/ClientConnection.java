@@ -146,7 +146,7 @@ final class ClientConnection {
         }
     }
 
-    /// Returns the account. A user who speaks as somebody else is named too, in the room and in the record.
+    /// Returns the account. A user who speaks as somebody else is named too, in the room and in the audit record.
     private People.Account account(Membership at) {
         return at.person().equals(peer.user())
                 ? new People.Account("unix", at.person(), Optional.empty(), peer.login())

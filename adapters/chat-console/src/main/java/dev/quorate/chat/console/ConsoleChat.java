@@ -35,7 +35,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleChat.class);
 
     /// - `rooms`: the rooms that clusters are bound to, as written in the configuration: `console:ops`
-    /// - `allowAs`: who may speak as any person, for drills and demos
+    /// - `allowAs`: who may speak as any person, for practice and demos
     /// - `logins`: maps a person's name or a login to the login
     /// - `page`: where cards link to
     public record Settings(
@@ -51,11 +51,6 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         /// For a bot without a web page.
         public Settings(Path socket, List<String> rooms, AllowAs allowAs, UnaryOperator<String> logins) {
             this(socket, rooms, allowAs, logins, Optional.empty());
-        }
-
-        /// Creates settings in which a person's name is their login.
-        public Settings(Path socket, List<String> rooms, AllowAs allowAs) {
-            this(socket, rooms, allowAs, UnaryOperator.identity());
         }
     }
 
@@ -122,7 +117,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Shows a notice with the time at which it was first posted.
     public void show(Place place, Notice notice, Instant at) {
-        server.tell(place, notice, at);
+        server.room(place.room()).tell(place, notice, at);
     }
 
     /// Opens the socket and accepts clients. Their messages go to `handler`.

@@ -9,23 +9,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /// The client of `quorate chat`, for a person at a terminal or a script with one or more commands.
-public final class ConsoleClient {
+///
+/// `in` supplies a script's commands, `out` gets its output, and `err` gets messages about the connection.
+public record ConsoleClient(ClientOptions options, InputStream in, PrintStream out, PrintStream err) {
     /// The command that means: read the commands from standard input.
     private static final String EACH_LINE = "-";
-
-    private final ClientOptions options;
-    private final InputStream in;
-    private final PrintStream out;
-    private final PrintStream err;
-
-    /// `in` supplies a script's commands, `out` gets the output for the script, and `err` gets messages about the
-    /// connection.
-    public ConsoleClient(ClientOptions options, InputStream in, PrintStream out, PrintStream err) {
-        this.options = options;
-        this.in = in;
-        this.out = out;
-        this.err = err;
-    }
 
     /// Runs to the end and returns the exit code.
     public int run() {
@@ -43,10 +31,6 @@ public final class ConsoleClient {
         }
     }
 
-    private int say(String command) throws BotUnreachable, InterruptedException {
-        return new ScriptSession(options, command, out, err).run();
-    }
-
     /// Sends the commands in order, even if one fails, and prints an empty line after each one's output. Returns the
     /// last exit code that was not `GOOD`.
     private int sayEachLine() throws InterruptedException {
@@ -54,7 +38,7 @@ public final class ConsoleClient {
         try (var lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
-                    var code = sayOneOfMany(line.strip());
+                    var code = say(line.strip());
                     exit = code == ExitCode.GOOD ? exit : code;
                     out.println();
                     out.flush();
@@ -67,9 +51,9 @@ public final class ConsoleClient {
     }
 
     /// Sends one command and only reports a missing bot, which may be back for the next command.
-    private int sayOneOfMany(String command) throws InterruptedException {
+    private int say(String command) throws InterruptedException {
         try {
-            return say(command);
+            return new ScriptSession(options, command, out, err).run();
         } catch (BotUnreachable e) {
             return complain(e);
         }

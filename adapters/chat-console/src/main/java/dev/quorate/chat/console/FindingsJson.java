@@ -23,10 +23,10 @@ public final class FindingsJson {
                     .put("meaning", finding.meaning());
             var evidence = one.putArray("evidence");
             finding.evidence()
-                    .forEach(clue -> evidence.addObject()
-                            .put("at", clue.at().toString())
-                            .put("text", clue.text())
-                            .put("quoted", clue.quoted()));
+                    .forEach(item -> evidence.addObject()
+                            .put("at", item.at().toString())
+                            .put("text", item.text())
+                            .put("quoted", item.quoted()));
             add(one.putArray("cures"), finding.cures());
         }
         return line;

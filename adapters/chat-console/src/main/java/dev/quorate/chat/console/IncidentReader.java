@@ -8,7 +8,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Sits in a room and says nothing, to print what the watch tells there.
+/// Joins a room only to print the incidents that the watch posts there.
 public record IncidentReader(ClientOptions options, PrintStream out) {
 
     /// Prints the room's first message of the watch at this stage, also one that was posted earlier. Returns false if

@@ -46,7 +46,7 @@ final class InteractiveSession {
             return talk(connection);
         } finally {
             over.countDown();
-            Thread.interrupted(); // Our own wake-up call, where nobody was asleep any more.
+            Thread.interrupted(); // Clears our own interrupt, if it came after the prompt had returned.
         }
     }
 
@@ -59,7 +59,7 @@ final class InteractiveSession {
             try {
                 prompt.read().filter(line -> !line.isBlank()).ifPresent(line -> connection.say(line.strip()));
             } catch (UserInterruptException e) {
-                // Either Ctrl-C cleared the line, or `leave` interrupted us and the loop will see that.
+                // Either Ctrl-C cleared the line, or the session is ending and the loop will see that.
             } catch (EndOfFileException e) {
                 return Optional.ofNullable(end).orElse(ExitCode.GOOD);
             }

@@ -44,7 +44,7 @@ record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
             case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
             case Notice.Abridged(var whole, var brief) ->
                 of(whole, first).stream()
-                        .map(line -> line.put(ChatLine.BRIEF, brief))
+                        .map(line -> line.put(Wire.BRIEF, brief))
                         .toList();
             case Notice.Timed(var answer, _) -> of(answer, first);
             case Notice.AlreadyAsked(var card) ->
@@ -90,8 +90,8 @@ record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
                 .node();
         switch (incident.stage()) {
             case BEGUN, OVER -> {}
-            case CHANGED -> line.put(ChatLine.BRIEF, report.rows().getFirst().text());
-            case REPLACED -> line.put(ChatLine.BRIEF, "");
+            case CHANGED -> line.put(Wire.BRIEF, report.rows().getFirst().text());
+            case REPLACED -> line.put(Wire.BRIEF, "");
         }
         return FindingsJson.add(line, report);
     }

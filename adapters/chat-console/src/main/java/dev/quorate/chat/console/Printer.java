@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
+import java.util.List;
 
 /// Prints JSON or the transcript for a script. On a terminal it keeps overwriting a last line that counts the seconds
 /// of the running step.
@@ -26,7 +26,10 @@ final class Printer implements AutoCloseable {
         clear();
         step.accept(line, System.nanoTime());
         if (json) {
-            out.println(Wire.line(withoutNumber(line)));
+            // The line number and the brief text matter only to the protocol between bot and client.
+            var fields = Wire.object();
+            line.json().properties().forEach(field -> fields.set(field.getKey(), field.getValue()));
+            out.println(Wire.line(fields.remove(List.of("seq", Wire.BRIEF))));
         } else {
             transcript.of(line).forEach(out::println);
         }
@@ -56,16 +59,5 @@ final class Printer implements AutoCloseable {
     @Override
     public void close() {
         clear();
-    }
-
-    /// Removes the line number and the brief text, which matter only to the protocol between bot and client.
-    private static ObjectNode withoutNumber(ChatLine line) {
-        var shown = Wire.object();
-        line.json().properties().forEach(field -> {
-            if (!field.getKey().equals("seq") && !field.getKey().equals(ChatLine.BRIEF)) {
-                shown.set(field.getKey(), field.getValue());
-            }
-        });
-        return shown;
     }
 }

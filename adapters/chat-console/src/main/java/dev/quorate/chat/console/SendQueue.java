@@ -1,9 +1,7 @@
 package dev.quorate.chat.console;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -70,10 +68,7 @@ final class SendQueue {
     private void write() {
         try (channel) {
             for (var line = waiting.take(); !line.equals(END); line = waiting.take()) {
-                var bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
+                Wire.writeLine(channel, line);
             }
         } catch (IOException e) {
             LOG.debug("a client went away while it was written to", e);

@@ -1,7 +1,6 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
@@ -45,10 +44,6 @@ final class ServerState {
         this.lines = new AtomicLong(boot);
     }
 
-    void tell(Place place, Notice notice, Instant at) {
-        room(place.room()).tell(place, notice, at);
-    }
-
     Room room(String name) {
         return rooms.computeIfAbsent(name, _ -> new Room(lines::incrementAndGet, settings.page()));
     }
@@ -83,7 +78,7 @@ final class ServerState {
         };
     }
 
-    /// By the file, because Java calls itself `?` under a number without a name, as in many containers.
+    /// Asks the file, because Java's own user name is `?` under a user ID without a name, as in many containers.
     private boolean ownsSocket(Peer peer) {
         try {
             return Files.getOwner(settings.socket()).getName().equals(peer.user());
@@ -125,8 +120,8 @@ final class ServerState {
 
     String answer(Place place, String text) {
         return Wire.line(new NoticeJson(clock.now(), place)
-                .of(new Notice.Answered(text), false)
-                .getFirst());
+                .fields("answer", "", "", 0, "", text)
+                .node());
     }
 
     String error(String text) {

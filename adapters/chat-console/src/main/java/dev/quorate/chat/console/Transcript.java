@@ -53,11 +53,10 @@ final class Transcript {
                     .forEach(host -> lines.addAll(shown(host, host.text("text"))));
             held.removeIf(host -> host.run().equals(line.run()));
         }
-        if (!line.json().has(ChatLine.BRIEF)) {
+        if (!line.json().has(Wire.BRIEF)) {
             lines.addAll(shown(line, line.text("text")));
-        } else if (!line.text(ChatLine.BRIEF).isEmpty()) {
-            lines.addAll(
-                    shown(line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(ChatLine.BRIEF)));
+        } else if (!line.text(Wire.BRIEF).isEmpty()) {
+            lines.addAll(shown(line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(Wire.BRIEF)));
         }
         return lines;
     }

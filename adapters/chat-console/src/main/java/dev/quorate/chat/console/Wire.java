@@ -13,6 +13,9 @@ import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import java.io.IOException;
+import java.nio.channels.WritableByteChannel;
+import java.nio.charset.StandardCharsets;
 
 /// The socket's protocol: one JSON object per line, in UTF-8, of bounded length.
 ///
@@ -26,9 +29,12 @@ final class Wire {
     /// Ten times the size of a plan with its files.
     static final int LONGEST_ANSWER = 4 * 1024 * 1024;
 
+    /// The field with what a thread shows in place of a line. It is part of the protocol only, not of `--json`.
+    static final String BRIEF = "brief";
+
     private static final int DEEPEST = 16;
 
-    /// Everything but ASCII is escaped, so that a line can be looked at in any terminal.
+    /// Everything but ASCII is escaped, so that a line can be read in any terminal.
     static final JsonMapper JSON = JsonMapper.builder(new JsonFactoryBuilder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(DEEPEST)
@@ -57,6 +63,13 @@ final class Wire {
             return JSON.writeValueAsString(node);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree of JSON can always be written", e);
+        }
+    }
+
+    static void writeLine(WritableByteChannel channel, String line) throws IOException {
+        var bytes = StandardCharsets.UTF_8.encode(line + "\n");
+        while (bytes.hasRemaining()) {
+            channel.write(bytes);
         }
     }
 }

@@ -34,7 +34,8 @@ final class ConsoleFixture implements AutoCloseable, MessageHandler {
                 new ConsoleChat.Settings(
                         socket,
                         List.of("console:ops", "console:dev"),
-                        allowAs ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY),
+                        allowAs ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY,
+                        login -> login),
                 typed -> Stream.of("replace member", "resume", "retry")
                         .filter(command -> command.startsWith(typed))
                         .toList(),

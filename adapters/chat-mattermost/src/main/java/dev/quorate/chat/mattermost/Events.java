@@ -3,7 +3,6 @@ package dev.quorate.chat.mattermost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.Retry;
-import dev.quorate.core.port.Clock;
 import java.net.URLEncoder;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -15,14 +14,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the WebSocket open until the thread is interrupted. After a reconnect the server replays the missed events
 /// that it still has.
-final class Events implements Runnable {
+final class Events implements Retry.Loop {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
     /// After this much silence a ping tests the connection, because not every disconnect is reported.
     private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -32,30 +30,24 @@ final class Events implements Runnable {
     private final Posts posts;
     private final Reactions reactions;
     private final Retry retry;
-    private final Consumer<ConnectionState> state;
     private String connection = "";
     private long next;
     private int failures;
 
-    Events(Rest rest, Posts posts, Clock clock, Consumer<ConnectionState> state) {
+    Events(Rest rest, Posts posts, Retry retry) {
         this.rest = rest;
         this.posts = posts;
         reactions = new Reactions(rest, posts.handler());
-        this.state = state;
-        retry = new Retry("Mattermost", clock, state);
+        this.retry = retry;
     }
 
     @Override
-    public void run() {
-        try {
-            while (true) {
-                retry.pause(failures++);
-                var why = listen(retry.untilAllowed(() -> rest.get("users/me")));
-                LOG.warn("Mattermost's WebSocket {}; connecting again", why);
-                state.accept(new ConnectionState.Connecting("its WebSocket " + why));
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    public void run() throws InterruptedException {
+        while (true) {
+            retry.pause(failures++);
+            var why = listen(retry.untilAllowed(() -> rest.get("users/me")));
+            LOG.warn("Mattermost's WebSocket {}; connecting again", why);
+            retry.report(new ConnectionState.Connecting("its WebSocket " + why));
         }
     }
 
@@ -75,7 +67,7 @@ final class Events implements Runnable {
             return "does not open (" + e.getCause() + ")";
         }
         try {
-            state.accept(new ConnectionState.Ready("connected"));
+            retry.report(new ConnectionState.Ready("connected"));
             while (true) {
                 var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
                 if (frame == null) {

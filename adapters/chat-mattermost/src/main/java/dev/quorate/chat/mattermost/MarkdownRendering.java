@@ -32,18 +32,13 @@ final class MarkdownRendering extends SheetRendering<Message> {
     private static final Pattern ESCAPABLE = Pattern.compile("[`*_\\[\\]>#|~]|^[-+]|(?<=^\\d{1,9})\\.(?= )");
 
     /// The web and desktop clients know no escape for these: a backslash, the start of a tag, of an entity, of a
-    /// formula
-    /// and of an emoji's name, and a line that would make a heading of the one above. They are written as entities.
+    /// formula and of an emoji's name, and a line that would make a heading of the one above. They become entities.
     private static final Pattern UNESCAPABLE = Pattern.compile("[\\\\<$]|&(?=#?\\w+;)|:(?=[\\p{Alpha}\\p{Punct}])|^=");
 
     private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
     MarkdownRendering(Optional<PageAddress> page) {
         super(page);
-    }
-
-    MarkdownRendering() {
-        this(Optional.empty());
     }
 
     @Override

@@ -2,18 +2,19 @@ package dev.quorate.chat.mattermost;
 
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.Retry;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
+import java.time.Duration;
 import java.util.Optional;
 
 /// The Mattermost adapter: sends the outbox entries for Mattermost and receives its messages.
 public final class MattermostChat extends RemoteChat<Message> {
     private final Rest rest;
     private final Directory directory;
-    private Optional<Thread> listening = Optional.empty();
-    private volatile ConnectionState state = new ConnectionState.Connecting("not connected yet");
+    private final Retry retry;
 
     public MattermostChat(Settings settings, Needs bot) {
         var rest = new Rest(settings);
@@ -24,18 +25,18 @@ public final class MattermostChat extends RemoteChat<Message> {
                 bot);
         this.rest = rest;
         directory = new Directory(rest);
+        retry = new Retry("Mattermost", clock);
+        retry.report(new ConnectionState.Connecting("not connected yet"));
     }
 
     @Override
     public Optional<ConnectionState> reach() {
-        return Optional.of(state);
+        return Optional.of(retry.state());
     }
 
     /// Returns immediately, since Mattermost may be unreachable.
     public synchronized void start(MessageHandler handler) {
-        listening = Optional.of(Thread.ofVirtual()
-                .name("mattermost-events")
-                .start(new Events(rest, new Posts(prompt(handler)::keep, index), clock, now -> state = now)));
+        retry.start("mattermost-events", new Events(rest, new Posts(prompt(handler)::keep, index), retry));
         deliveryLoop.start();
     }
 
@@ -51,7 +52,7 @@ public final class MattermostChat extends RemoteChat<Message> {
 
     @Override
     public synchronized void close() {
-        listening.ifPresent(Thread::interrupt);
+        retry.stop(Duration.ZERO);
         deliveryLoop.close();
         rest.close();
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.delivery.Body;
 import dev.quorate.core.delivery.Result;
-import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -73,10 +72,7 @@ final class Rest implements AutoCloseable {
         var socket = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + settings.token())
                 .connectTimeout(PATIENCE);
-        settings.network()
-                .proxyFor(url)
-                .flatMap(WebProxy::authorization)
-                .ifPresent(login -> socket.header("Proxy-Authorization", login));
+        settings.network().proxyLogin(url).ifPresent(login -> socket.header("Proxy-Authorization", login));
         return socket.buildAsync(url, listener);
     }
 

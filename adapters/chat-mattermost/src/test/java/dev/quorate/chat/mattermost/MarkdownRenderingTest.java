@@ -25,7 +25,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
 
     @Override
     protected Rendering<Message> rendering() {
-        return new MarkdownRendering();
+        return new MarkdownRendering(Optional.empty());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.cards.CardMessage;
+import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.chat.slack.inbound.ClickReplies;
 import dev.quorate.chat.slack.inbound.ModalForms;
 import dev.quorate.core.delivery.PostedCards;
@@ -16,7 +17,7 @@ import java.util.Optional;
 record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
     public View denial(String digest) {
-        return dev.quorate.chat.slack.cards.Modals.denial(
+        return Modals.denial(
                 cards.card(digest).orElseThrow(() -> new IllegalStateException("no card has this plan: " + digest)),
                 "");
     }
@@ -25,9 +26,7 @@ record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
     /// input.
     @Override
     public Optional<View> approval(String digest) {
-        return cards.card(digest)
-                .filter(card -> !isClickEnough(card))
-                .map(card -> dev.quorate.chat.slack.cards.Modals.approval(card, ""));
+        return cards.card(digest).filter(card -> !isClickEnough(card)).map(card -> Modals.approval(card, ""));
     }
 
     private static boolean isClickEnough(Card card) {

@@ -120,6 +120,7 @@ final class SlackChatTest {
                 new RunEvent.Proposed(
                         request,
                         SlackLocation.top(CHANNEL, "1712345678.000100", "U024BE7LH")
+                                .orElseThrow()
                                 .place()));
         Await.until(
                 "the call for approvers",

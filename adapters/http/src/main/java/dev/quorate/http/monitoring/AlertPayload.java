@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The body of Alertmanager's webhook, read. Its URLs are dropped here, so that nothing can dial or link them.
+/// The parsed body of Alertmanager's webhook. Its URLs are dropped here, so that nothing can dial or link them.
 sealed interface AlertPayload {
 
     /// Far more than a real body of the largest size has. It bounds the memory that a tree of `{},{},` takes.

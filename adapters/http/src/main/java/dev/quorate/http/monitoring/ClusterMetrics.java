@@ -15,8 +15,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the watch has last seen. A figure that is not known has no sample. No label holds text from etcd or a host, so
-/// the configuration bounds the number of series.
+/// Metrics from the watch's last observations. An unknown figure has no sample. No label holds text from etcd or a
+/// host, so the configuration bounds the number of series.
 final class ClusterMetrics {
 
     private final Families out;

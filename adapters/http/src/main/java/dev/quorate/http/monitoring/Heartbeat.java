@@ -3,7 +3,7 @@ package dev.quorate.http.monitoring;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 
-/// When a loop that must keep turning last did so.
+/// Tracks when a loop last ended a round, and when it last did so without an exception.
 public final class Heartbeat {
 
     private final Clock clock;

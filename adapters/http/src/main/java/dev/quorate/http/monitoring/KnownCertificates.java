@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Remembers when a cluster's certificates end, until it shows other ones. Working that out verifies signatures, which
+/// Caches when a cluster's certificates expire, until they change. Working that out verifies signatures, which
 /// is too slow for every scrape of many clusters.
 final class KnownCertificates {
 

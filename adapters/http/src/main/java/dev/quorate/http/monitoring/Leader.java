@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a bot has only while it leads. Whatever a scrape reads here comes from memory.
+/// The parts that a bot has only while it leads. Whatever a scrape reads here comes from memory.
 ///
 /// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
 public record Leader(

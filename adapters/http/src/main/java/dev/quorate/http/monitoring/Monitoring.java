@@ -38,7 +38,7 @@ public final class Monitoring {
         return trouble.map(why -> Reply.text(503, why)).orElse(Reply.text(200, "ok"));
     }
 
-    /// The metrics name every cluster and its troubles, which the page shows only to the people of its rooms.
+    /// The metrics name every cluster and its findings, which the page shows only to the people of its rooms.
     private Reply metrics(Call call, Admission admission) throws IOException {
         if (admission.metrics().isPresent()) {
             return admission.metrics().get().isShownBy(call)

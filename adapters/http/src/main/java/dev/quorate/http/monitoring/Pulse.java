@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Whether this process works. A sick etcd, a chat that is away and a store that is down do not make it hang, because
-/// a restart would cure none of them.
+/// The liveness and readiness of this process. An unhealthy etcd, an unreachable chat or a failed store do not affect
+/// liveness, because a restart would fix none of them.
 public final class Pulse {
 
     /// Far longer than any call to the store may take.
     private static final Duration HANGS = Duration.ofMinutes(2);
-    /// A start verifies the whole record first.
+    /// A start verifies the whole audit record first.
     private static final Duration LONGEST_START = Duration.ofMinutes(15);
 
     private static final Duration STALE = Duration.ofSeconds(30);

@@ -25,7 +25,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
 
     private static final int HEIGHT = 200;
 
-    /// How many looks of a line the style sheet has.
+    /// How many line styles the style sheet has.
     private static final int LOOKS = 5;
 
     /// - `last`: the newest value; `peak`: the highest

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
 ///
-/// - `seen`: when that was; empty before the first look
+/// - `seen`: when that was; empty before the first observation
 /// - `next`: the one thing to do. Of the findings, only notes show cures of their own
 /// - `stale`: whether that is too long ago to act on
 record ClusterPage(
@@ -44,7 +44,6 @@ record ClusterPage(
         boolean usesTls,
         List<RunIndex.Run> runs,
         String record) {
-
     private static final int MOST_FINDINGS = 30;
     private static final int MOST_CLUES = 5;
     private static final int MOST_SNAPSHOTS = 6;
@@ -61,7 +60,7 @@ record ClusterPage(
 
     record Evidence(String at, String text) {}
 
-    /// Lines for a shell are left to the chat: they can hold a unit's settings, and a veiled command is another one.
+    /// Shell commands are shown only in the chat: they can hold a unit's settings, and masking would change them.
     record Advice(Words words, String command, boolean hasShellLines) {}
 
     record Saved(
@@ -164,7 +163,7 @@ record ClusterPage(
 
     private static Saved saved(Snapshot snapshot, SnapshotCatalog catalog, Instant now) {
         var keys = snapshot.keyCount()
-                .map(count -> String.format(Locale.ROOT, count.keys() == 1 ? ", %,d key" : ", %,d keys", count.keys()))
+                .map(count -> ", " + Words.count(count.keys(), "key"))
                 .orElse("");
         var isOnDisk = catalog.isOnDisk(snapshot);
         var place = snapshot.copy()
@@ -176,7 +175,7 @@ record ClusterPage(
                         snapshot.login().sentence())
                 .flatMap(Optional::stream)
                 .toList();
-        // The note beside a copy proves nothing.
+        // A good test result that is stored beside an off-site copy is not trusted.
         var proof = snapshot.proof()
                 .filter(known -> isOnDisk || known.kind() == Proof.Kind.DAMAGED)
                 .map(Proof::kind)

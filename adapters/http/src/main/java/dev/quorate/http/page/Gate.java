@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Says who is behind a request, and turns a link into a session.
+/// Authenticates requests, and turns a sign-in link into a session.
 final class Gate implements Entrance {
 
     static final String LOGIN = "/login";
@@ -49,7 +49,7 @@ final class Gate implements Entrance {
                 + sessions.ticket(person, new Sessions.Grant(account, room));
     }
 
-    /// The proxy's word comes first: whom it names is who looks, whatever cookie the browser still has.
+    /// A login by the proxy takes precedence over any session cookie that the browser still has.
     Optional<Viewer> viewer(Call call) {
         var login = proxyLogin(call);
         if (login.isPresent()) {
@@ -69,7 +69,7 @@ final class Gate implements Entrance {
         return settings.proxy().flatMap(proxy -> proxy.login(call));
     }
 
-    /// Whose link this is. Link previews get no further than this, so they use nothing up.
+    /// Returns whose link this is, without using it up. Link previews get no further than this.
     Optional<String> holderOf(String ticket) {
         return sessions.holderOf(ticket).map(Sessions.Pass::person);
     }

@@ -84,7 +84,7 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
                 description);
     }
 
-    /// A reading holds until the next, unless no bot was looking in between.
+    /// A reading holds until the next, unless no bot was watching in between.
     /// Outages are drawn last, since they may be widened over their neighbors.
     private static List<Lanes.Bar> bars(List<Past.Point> points, Chart.Window window) {
         var up = new ArrayList<Lanes.Bar>();
@@ -115,7 +115,7 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
         return up;
     }
 
-    /// A member that turns the bot away, or defragments, has no reading either.
+    /// Says "no answer", not "down": a member that rejects the bot, or defragments, has no reading either.
     private static String word(Past.Point point) {
         return !point.up() ? "no answer" : point.leader() ? "leader" : "up";
     }

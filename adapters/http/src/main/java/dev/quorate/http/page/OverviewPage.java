@@ -1,5 +1,6 @@
 package dev.quorate.http.page;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Quorum;
@@ -36,7 +37,6 @@ record OverviewPage(
         String previous,
         String next,
         Link self) {
-
     static final int PER_PAGE = 200;
     private static final int FEW = 12;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
@@ -56,7 +56,7 @@ record OverviewPage(
             String more,
             String run) {}
 
-    /// A state is derived from the look, so it is derived once.
+    /// Keeps the state, so that sorting does not derive it from the observation again.
     private record Rated(ClusterView view, ClusterView.State state, String order) {
         /// Numbers get one length, so that edge-9 comes before edge-10.
         static Rated of(ClusterView view) {
@@ -115,7 +115,7 @@ record OverviewPage(
                 page == 1 ? first : first.with("page", page));
     }
 
-    /// Among the healthy the order is that of the names, so that a tile keeps its place on the wall.
+    /// Healthy clusters all rank the same and so sort by name, which keeps their tiles from moving.
     private static int tolerance(ClusterView view) {
         return quorum(view)
                 .filter(quorum -> quorum.healthy() < quorum.voters())
@@ -140,7 +140,7 @@ record OverviewPage(
                         "%,d of %,d clusters %s attention",
                         unwell,
                         all.size(),
-                        unwell == 1 ? "needs" : "need");
+                        Amounts.plural(unwell, "needs", "need"));
     }
 
     private static List<Filter> filters(List<Rated> all, Link link, String chosen) {

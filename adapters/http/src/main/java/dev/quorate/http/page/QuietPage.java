@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.watch.Quiets;
 
-/// A `quiet`. The record keeps it as a run, but it has no vote, no step and no journal to show.
+/// The page of a `quiet` command. The audit record keeps it as a run, but it has no vote, step or journal.
 record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
 
     static boolean isFor(Progress run) {

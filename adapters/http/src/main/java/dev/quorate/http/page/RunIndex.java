@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The runs of the record in one line each. A run that is over never changes, so it is read once.
+/// The runs of the audit record, one row each. A run that is over never changes, so it is read once.
 final class RunIndex {
 
     /// Runs beyond these are read each time.
@@ -31,7 +31,7 @@ final class RunIndex {
 
     private static final int LONGEST_REASON = 500;
 
-    /// Its texts are veiled already, or a search could spell out what the page hides.
+    /// Its texts are masked already. Otherwise a search could spell out what the page hides.
     record Run(
             RunId id,
             ClusterName cluster,
@@ -56,7 +56,7 @@ final class RunIndex {
         }
     }
 
-    /// - `left`: how many of the oldest runs were not looked at
+    /// - `left`: how many of the oldest runs were not read
     /// - `unreadable`: whether a run was left out because it is damaged, or from a newer version
     record Found(List<Run> runs, int left, boolean unreadable) {}
 

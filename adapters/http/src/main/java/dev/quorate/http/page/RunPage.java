@@ -142,7 +142,7 @@ record RunPage(
         return new Badge(tone, status == PhaseRows.Status.DONE ? "" : status.words());
     }
 
-    /// From the last start of each step to its proof.
+    /// Measures each step from its last start until it was verified.
     private static Map<Integer, Duration> times(List<Entry> entries) {
         var begun = new HashMap<Mark, Instant>();
         var times = new HashMap<Integer, Duration>();
@@ -158,7 +158,7 @@ record RunPage(
         return times;
     }
 
-    /// The veil comes before the cut, which could make a secret unrecognizable.
+    /// Masks before it truncates, because a truncated secret might not be recognized.
     private static Logged logged(RunTexts.Told told, Veil veil) {
         var event = told.entry().event();
         return new Logged(

@@ -12,7 +12,7 @@ public interface RunTexts {
 
     List<Told> history(List<Entry> run);
 
-    /// Passes every text from people, plans and hosts through `veil`.
+    /// Masks every text from people, plans and hosts with the given function.
     String markdown(List<Entry> run, UnaryOperator<String> veil);
 
     /// The same as one page that needs no server.

@@ -2,6 +2,7 @@ package dev.quorate.http.page;
 
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.network.FormData;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Inventory;
@@ -29,9 +30,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The routes of the page. Each one that shows anything goes through `inside`.
+/// The routes of the page. Each one that shows data requires a login.
 public final class Site {
-
     private static final Logger LOG = LoggerFactory.getLogger(Site.class);
     private static final Duration WATCH = Duration.ofSeconds(10);
     private static final Duration RUN = Duration.ofSeconds(3);
@@ -95,7 +95,7 @@ public final class Site {
                 .post("/logout", named(call -> Gate.isFromOwnPage(call) ? gate.signOut(call) : forged()));
     }
 
-    /// For a bot that does not lead. Its page keeps refreshing, so that a wall comes back by itself.
+    /// For a bot that does not lead. Its page keeps refreshing, so that an unattended display recovers.
     public static Routes standingBy() {
         var templates = new Templates(new Veil(new Redaction()));
         Routes.Answer away = call -> retrying(
@@ -108,7 +108,7 @@ public final class Site {
                 .reduce(templates.files().post(Gate.LOGIN, away), Routes::and);
     }
 
-    /// The listener checks the name only on loopback. Behind a proxy, a rebound name could also bring its header.
+    /// The listener checks the name only on loopback. Behind a proxy, DNS rebinding could also forge its header.
     private Routes.Answer named(Routes.Answer answer) {
         return call -> names.include(call.host()) ? answer.to(call) : OwnNames.refusal();
     }
@@ -168,7 +168,7 @@ public final class Site {
             return forged();
         }
         return call.body(LONGEST_FORM)
-                .flatMap(form -> Call.field(new String(form, StandardCharsets.UTF_8), Gate.TICKET))
+                .flatMap(form -> FormData.findField(new String(form, StandardCharsets.UTF_8), Gate.TICKET))
                 .flatMap(ticket -> gate.signIn(call, ticket))
                 .orElseGet(this::spent);
     }
@@ -210,22 +210,17 @@ public final class Site {
         var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
                 ? sources.journal().entries(new RunId(call.lastSegment()))
                 : List.<Entry>of();
-        var cluster = entries.isEmpty()
-                ? null
-                : viewer.clusters()
-                        .get(Progress.of(entries.subList(0, 1))
-                                .request()
-                                .plan()
-                                .ask()
-                                .cluster());
-        if (cluster == null) {
+        if (entries.isEmpty()) {
             return missing("run", viewer);
         }
         var asked = Progress.of(entries.subList(0, 1));
+        var cluster = viewer.clusters().get(asked.request().plan().ask().cluster());
+        if (cluster == null) {
+            return missing("run", viewer);
+        }
         if (QuietPage.isFor(asked)) {
             var page = QuietPage.of(asked);
-            return templates.render(
-                    200, "quiet", Frame.of(page.title(), viewer, sources.clock().now()), page);
+            return templates.render(200, "quiet", frameFor(page.title(), viewer), page);
         }
         var file = "run-" + call.lastSegment();
         return switch (call.query("export").orElse("")) {
@@ -233,10 +228,7 @@ public final class Site {
             case "html" -> download(file + ".html", "text/html", sources.texts().html(entries, veil));
             default -> {
                 var page = RunPage.of(entries, cluster, sources.texts(), veil);
-                var frame = Frame.of(
-                        Headline.capital(page.badge().label()) + ": " + page.title(),
-                        viewer,
-                        sources.clock().now());
+                var frame = frameFor(Headline.capital(page.badge().label()) + ": " + page.title(), viewer);
                 yield templates.render(
                         200, "run", page.over() ? frame : frame.live(RUN, Link.to(page.href()), call), page);
             }
@@ -244,8 +236,7 @@ public final class Site {
     }
 
     private Reply record(Call call, Viewer viewer) {
-        return templates.render(
-                200, "record", Frame.of("Record", viewer, sources.clock().now()), RecordPage.of(index, viewer, call));
+        return templates.render(200, "record", frameFor("Record", viewer), RecordPage.of(index, viewer, call));
     }
 
     private Reply csv(Call call, Viewer viewer) {
@@ -255,6 +246,10 @@ public final class Site {
                         503,
                         "The record is long",
                         "I have not read all of it yet. Load this page again, or export one cluster."));
+    }
+
+    private Frame frameFor(String title, Viewer viewer) {
+        return Frame.of(title, viewer, sources.clock().now());
     }
 
     private static Reply download(String file, String type, String content) {
@@ -269,11 +264,7 @@ public final class Site {
                         viewer.hasSession()
                                 ? "If it belongs to another room, say `page` there and open that link in this browser."
                                 : "If it belongs to another room, ask whoever runs me for that room.")));
-        return templates.render(
-                404,
-                "message",
-                Frame.of(message.title(), viewer, sources.clock().now()),
-                message);
+        return templates.render(404, "message", frameFor(message.title(), viewer), message);
     }
 
     private Reply message(int status, String title, String... lines) {

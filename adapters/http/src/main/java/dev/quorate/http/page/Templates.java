@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Fills the templates beside this class. Every value passes the veil and is escaped here, so no page can forget it.
+/// Fills the templates beside this class. Every value is masked and escaped here, so no page can forget it.
 final class Templates {
 
     private static final List<String> PAGES =

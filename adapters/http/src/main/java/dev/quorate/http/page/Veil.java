@@ -4,8 +4,8 @@ import dev.quorate.core.redaction.Redaction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// Takes secrets and units' environments out of a text. The record keeps what etcd logs at its start and what people
-/// type, and a page hangs on a wall.
+/// Masks secrets and units' environments in a text. The audit record keeps what etcd logs at its start and what
+/// people type, and the page may be on a shared display.
 record Veil(Redaction redaction) implements UnaryOperator<String> {
 
     /// `NAME=`, but not the `CN=` of a certificate, and etcd's JSON for the same. Nothing marks the end of a value, so

@@ -5,7 +5,7 @@ import dev.quorate.core.port.Inventory;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who looks, and the only clusters that exist for them.
+/// The signed-in person, and the only clusters that they may see.
 record Viewer(String name, Map<ClusterName, Inventory> clusters, boolean hasSession) {
 
     boolean sees(ClusterName cluster) {

@@ -1,5 +1,5 @@
-/// The read-only web page: who gets in, and what they see. It reads the watch's board and the record, and dials
-/// nothing.
+/// The read-only web page: who may sign in, and what they see. It reads the watch's board and the audit record,
+/// and opens no connection.
 @NullMarked
 package dev.quorate.http.page;
 

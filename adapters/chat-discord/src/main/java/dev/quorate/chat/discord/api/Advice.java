@@ -18,7 +18,7 @@ final class Advice {
         };
     }
 
-    /// Like `of`, for a call about a single message: its refusal does not block the channel's other messages.
+    /// Converts the reply to a call about a single message: its refusal does not block the channel's other messages.
     static <T> Result<T> ofMessage(Reply reply, Function<JsonNode, T> value) {
         Result<T> outcome = of(reply, value);
         return outcome instanceof Result.Refused<T>(var error, var whatToDo, var reach) && reach == Result.Reach.CHANNEL
@@ -27,10 +27,8 @@ final class Advice {
     }
 
     private static <T> Result<T> refused(Reply.No no) {
-        var error = error(no);
-        return no.status() == 401 || isElsewhere(no)
-                ? new Result.Refused<>(error, whatToDo(no), Result.Reach.ACCOUNT)
-                : new Result.Refused<>(error, whatToDo(no), reach(no));
+        var isAccount = no.status() == 401 || isElsewhere(no);
+        return new Result.Refused<>(error(no), whatToDo(no), isAccount ? Result.Reach.ACCOUNT : reach(no));
     }
 
     /// Checks whether the reply came from another server, another API version or a proxy. Discord itself has a code

@@ -3,12 +3,13 @@ package dev.quorate.chat.discord.api;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import okhttp3.Headers;
+import org.jspecify.annotations.Nullable;
 
 /// Tracks the remaining calls that Discord reports in its responses. Each route and channel has a bucket whose size
 /// only Discord knows. All calls together stay below 20 a second; Discord allows 50. Source: discord-api-docs,
@@ -42,7 +43,7 @@ final class Buckets {
     private final Clock clock;
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Bucket> buckets = new HashMap<>();
-    private final Deque<Instant> recentCalls = new ArrayDeque<>();
+    private final List<Instant> recentCalls = new ArrayList<>();
     private Instant heldUntil = Instant.MIN;
 
     Buckets(Clock clock) {
@@ -80,13 +81,9 @@ final class Buckets {
         recentCalls.removeIf(at -> !at.plus(SECOND).isAfter(now));
         var at = recentCalls.size() < IN_A_SECOND
                 ? now
-                : nth(recentCalls.size() - IN_A_SECOND).plus(SECOND);
+                : recentCalls.get(recentCalls.size() - IN_A_SECOND).plus(SECOND);
         recentCalls.addLast(at);
         return Duration.between(now, at);
-    }
-
-    private Instant nth(int index) {
-        return recentCalls.stream().skip(index).findFirst().orElseThrow();
     }
 
     /// Reads the rate limit headers of a response, whatever its status.
@@ -134,7 +131,7 @@ final class Buckets {
     }
 
     /// Parses the number of a rate limit. Empty if the text is not such a number.
-    static Optional<Double> number(@org.jspecify.annotations.Nullable String text) {
+    static Optional<Double> number(@Nullable String text) {
         return text != null && text.matches("[0-9]{1,9}(\\.[0-9]{1,9})?")
                 ? Optional.of(Double.valueOf(text))
                 : Optional.empty();

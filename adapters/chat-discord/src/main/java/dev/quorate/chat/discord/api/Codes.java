@@ -8,13 +8,11 @@ final class Codes {
     static final int UNKNOWN_MEMBER = 10_007;
     static final int UNKNOWN_MESSAGE = 10_008;
     static final int UNKNOWN_USER = 10_013;
-    static final int UNKNOWN_WEBHOOK = 10_015;
     static final int TOO_LARGE = 40_005;
     static final int MISSING_ACCESS = 50_001;
     static final int CANNOT_MESSAGE_USER = 50_007;
     static final int MISSING_PERMISSIONS = 50_013;
     static final int WRONG_CHANNEL_TYPE = 50_024;
-    static final int INVALID_WEBHOOK_TOKEN = 50_027;
     static final int INVALID_FORM = 50_035;
     static final int THREAD_ARCHIVED = 50_083;
     static final int THREAD_EXISTS = 160_004;

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Looks up accounts and rooms in Discord. Answers are cached for a minute. A failed lookup causes a refusal and is
-/// never cached. Roles are not looked up, because they grant no authority here.
+/// never cached. Concurrent callers share one call. Roles are not looked up, because they grant no authority here.
 public final class Directory {
     private static final Duration FRESH = Duration.ofSeconds(60);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -31,8 +31,8 @@ public final class Directory {
         this.rest = rest;
         this.guilds = Set.copyOf(guilds);
         this.clock = clock;
-        members = cache(clock);
-        channels = cache(clock);
+        members = cache(clock, FRESH);
+        channels = cache(clock, FRESH);
     }
 
     /// Returns why this account may not decide in this place at the moment. May take seconds.
@@ -72,19 +72,15 @@ public final class Directory {
 
     /// Checks the membership. Non-members are cached too, so that they cannot use up the calls that members need.
     private Optional<Refusal> aboutMember(String user, String guild) {
-        return known(
-                        members,
-                        guild + "/" + user,
-                        Call.get("guilds/{}/members/{}", guild, user),
-                        Codes.UNKNOWN_MEMBER,
-                        Codes.UNKNOWN_USER)
+        var call = Call.get("guilds/{}/members/{}", guild, user);
+        return members.get(guild + "/" + user, _ -> fetch(call, Codes.UNKNOWN_MEMBER, Codes.UNKNOWN_USER))
                 .map(member -> AccountEligibility.aboutMember(member, user, clock.now()))
                 .orElseGet(AccountEligibility::notAMember);
     }
 
     /// Returns the channel, or empty if there is none. Empty is not cached: the next message may create the thread.
     private Optional<JsonNode> channel(String id) {
-        var channel = known(channels, id, Call.get("channels/{}", id), Codes.UNKNOWN_CHANNEL);
+        var channel = channels.get(id, this::channelNow);
         if (channel.isEmpty()) {
             channels.invalidate(id);
         }
@@ -92,25 +88,14 @@ public final class Directory {
     }
 
     private Optional<JsonNode> channelNow(String id) {
-        var reply = rest.call(Call.get("channels/{}", id), TIMEOUT);
-        return reply instanceof Reply.No no && no.isAny(Codes.UNKNOWN_CHANNEL)
-                ? Optional.empty()
-                : Optional.of(answered(reply));
+        return fetch(Call.get("channels/{}", id), Codes.UNKNOWN_CHANNEL);
     }
 
-    /// Looks up through the cache, with one call for concurrent callers. Empty if Discord does not find it.
-    ///
-    /// - `none`: the error codes that mean "not found"
-    private Optional<JsonNode> known(Cache<String, Optional<JsonNode>> cache, String key, Call call, int... none) {
-        return cache.get(key, _ -> {
-            var reply = rest.call(call, TIMEOUT);
-            return reply instanceof Reply.No no && no.isAny(none) ? Optional.empty() : Optional.of(answered(reply));
-        });
-    }
-
-    private static JsonNode answered(Reply reply) {
-        return switch (reply) {
-            case Reply.Done(var body) -> body;
+    /// Empty if Discord answers with one of the error codes `notFound`.
+    private Optional<JsonNode> fetch(Call call, int... notFound) {
+        return switch (rest.call(call, TIMEOUT)) {
+            case Reply.Done(var body) -> Optional.of(body);
+            case Reply.No no when no.isAny(notFound) -> Optional.empty();
             case Reply.No no -> throw new Unanswered("it answered " + Advice.error(no));
             case Reply.Later(var pause) -> throw new Unanswered("it wants no question for " + pause.toSeconds() + " s");
             case Reply.Unreached(var why) -> throw new Unanswered(why);
@@ -119,10 +104,10 @@ public final class Directory {
     }
 
     /// Entries expire by the given clock, which tests can advance.
-    private static Cache<String, Optional<JsonNode>> cache(Clock clock) {
+    static <K, V> Cache<K, V> cache(Clock clock, Duration life) {
         return Caffeine.newBuilder()
                 .maximumSize(MOST)
-                .expireAfterWrite(FRESH)
+                .expireAfterWrite(life)
                 .ticker(() -> clock.elapsed().toNanos())
                 .build();
     }

@@ -1,7 +1,6 @@
 package dev.quorate.chat.discord.api;
 
 import dev.quorate.core.network.Network;
-import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -44,7 +43,7 @@ public final class DiscordHttp {
         reads = http.newBuilder().retryOnConnectionFailure(true).build();
     }
 
-    /// Begins a client that takes the network's proxy and authorities.
+    /// Returns a builder for a client that uses the network's proxy and certificate authorities.
     public static OkHttpClient.Builder through(Network network) {
         return new OkHttpClient.Builder()
                 .proxySelector(network.selector())
@@ -55,8 +54,7 @@ public final class DiscordHttp {
     /// Gives the proxy its login once. A second refusal is the answer.
     private static @Nullable Request withProxyLogin(Network network, Response refusal) {
         var request = refusal.request();
-        return network.proxyFor(request.url().uri())
-                .flatMap(WebProxy::authorization)
+        return network.proxyLogin(request.url().uri())
                 .filter(_ -> request.header("Proxy-Authorization") == null)
                 .map(login -> request.newBuilder()
                         .header("Proxy-Authorization", login)

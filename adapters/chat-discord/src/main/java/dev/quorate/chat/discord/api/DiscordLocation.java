@@ -1,5 +1,7 @@
 package dev.quorate.chat.discord.api;
 
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -87,6 +89,16 @@ public record DiscordLocation(String channel, Kind kind, String at, String user)
     /// Returns the thread, if the input came from one.
     public Optional<String> thread() {
         return kind == Kind.THREAD ? Optional.of(at) : Optional.empty();
+    }
+
+    /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
+    public Incoming toIncoming(String text, Incoming.Manner manner, String delivery) {
+        return new Incoming(new People.Account(CHAT, user), place(), text, manner, Optional.of(delivery));
+    }
+
+    /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.
+    public Incoming toCommand(String text, String delivery) {
+        return toIncoming(text, isDirect() ? Incoming.Manner.PRIVATE : Incoming.Manner.ADDRESSED, delivery);
     }
 
     /// Checks whether this is a conversation between the bot and one person.

@@ -1,12 +1,9 @@
 package dev.quorate.chat.discord.api;
 
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.Key;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -76,12 +73,7 @@ final class HiddenKey {
     /// Returns a nonce of at most 25 characters, the same for the same message and place. It keeps a retry within the
     /// next minutes from posting twice.
     static String nonce(String... about) {
-        try {
-            var sha = MessageDigest.getInstance("SHA-256");
-            var hash = sha.digest(String.join("\n", about).getBytes(StandardCharsets.UTF_8));
-            return new BigInteger(1, Arrays.copyOf(hash, NONCE_BYTES)).toString(32);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        var hash = Fingerprint.sha256(String.join("\n", about));
+        return new BigInteger(hash.substring(0, 2 * NONCE_BYTES), 16).toString(32);
     }
 }

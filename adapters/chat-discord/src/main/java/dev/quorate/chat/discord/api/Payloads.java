@@ -2,7 +2,6 @@ package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.delivery.Key;
 import java.io.IOException;
@@ -89,7 +88,7 @@ final class Payloads {
         return String.join("\n", texts).strip();
     }
 
-    /// Returns the file's title from the content of a message that `file` built.
+    /// Returns the file's title from the content of a message with a file.
     static String title(String content) {
         var line = content.lines().findFirst().orElse("");
         var hidden = HiddenKey.hiddenIn(line);
@@ -110,7 +109,7 @@ final class Payloads {
             var body = object();
             if (!message.isUsingComponentsV2()) {
                 body.put("content", message.getContent());
-                body.set("embeds", JSON.createArrayNode());
+                body.putArray("embeds");
             }
             body.set(
                     "components",
@@ -129,10 +128,8 @@ final class Payloads {
 
     private static ObjectNode mentions(Collection<String> rings) {
         var mentions = object();
-        ArrayNode users = JSON.createArrayNode();
-        rings.forEach(users::add);
-        mentions.set("parse", JSON.createArrayNode());
-        mentions.set("users", users);
+        mentions.putArray("parse");
+        rings.forEach(mentions.putArray("users")::add);
         return mentions.put("replied_user", false);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.stream.IntStream;
 
 /// How one call of the REST API ended.
 sealed interface Reply {
@@ -11,12 +12,7 @@ sealed interface Reply {
     /// - `code`: Discord's error code, or 0 if it sent none
     record No(int status, int code, String message) implements Reply {
         boolean isAny(int... codes) {
-            for (var one : codes) {
-                if (one == code) {
-                    return true;
-                }
-            }
-            return false;
+            return IntStream.of(codes).anyMatch(one -> one == code);
         }
     }
 

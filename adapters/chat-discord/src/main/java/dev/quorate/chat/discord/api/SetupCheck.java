@@ -2,12 +2,11 @@ package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.delivery.ChatSetupCheck;
 import dev.quorate.core.delivery.CheckResult;
-import dev.quorate.core.delivery.CheckResult.Grade;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,17 +16,13 @@ import net.dv8tion.jda.api.Permission;
 
 /// Checks the setup before the bot runs: its token is valid, it is in its servers, and it has the permissions it needs
 /// in its rooms. Changes nothing and posts nothing.
-public final class SetupCheck {
+public final class SetupCheck extends ChatSetupCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int FEW_SESSIONS = 50;
-
-    /// Checking more rooms would take longer than people wait for a check.
-    private static final int MOST_ROOMS = 20;
 
     private final Rest rest;
     private final String apiUrl;
     private final Set<String> guilds;
-    private final List<CheckResult> findings = new ArrayList<>();
 
     /// Holds each server that the bot is in, and the bot's membership there.
     private final Map<String, JsonNode> servers = new HashMap<>();
@@ -48,7 +43,7 @@ public final class SetupCheck {
         try (var rest = new Rest(apiUrl, token, network, new Breaker(clock), clock)) {
             var check = new SetupCheck(rest, apiUrl, Set.copyOf(guilds));
             check.examine(channels);
-            return List.copyOf(check.findings);
+            return check.results();
         }
     }
 
@@ -63,12 +58,7 @@ public final class SetupCheck {
         guilds.stream()
                 .sorted()
                 .forEach(guild -> server(guild, us.get().path("id").asText()));
-        channels.stream().limit(MOST_ROOMS).forEach(this::room);
-        if (channels.size() > MOST_ROOMS) {
-            poor(
-                    "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried",
-                    "check by hand that the bot is in the others and may write there");
-        }
+        checkRooms(channels, this::room, "check by hand that the bot is in the others and may write there");
     }
 
     private void application() {
@@ -179,17 +169,5 @@ public final class SetupCheck {
         return no.isAny(Codes.UNKNOWN_GUILD) || (no.isAny(Codes.MISSING_ACCESS) && no.status() == 403)
                 ? "add the bot to that server and let it see the room, or correct the id in the configuration"
                 : Advice.whatToDo(no);
-    }
-
-    private void good(String what) {
-        findings.add(new CheckResult(Grade.GOOD, what, ""));
-    }
-
-    private void poor(String what, String instead) {
-        findings.add(new CheckResult(Grade.POOR, what, instead));
-    }
-
-    private void bad(String what, String instead) {
-        findings.add(new CheckResult(Grade.BAD, what, instead));
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.chat.discord.api;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,7 +12,6 @@ import java.util.Set;
 /// depends on them.
 public final class Tokens {
     private static final Duration GOOD = Duration.ofMinutes(14);
-    private static final int MOST = 10_000;
 
     /// The time that Discord allows for answering an interaction.
     private static final Duration A_MOMENT = Duration.ofSeconds(3);
@@ -27,11 +25,7 @@ public final class Tokens {
     private final Set<Recipient> coming = new HashSet<>();
 
     public Tokens(Clock clock) {
-        passes = Caffeine.newBuilder()
-                .maximumSize(MOST)
-                .expireAfterWrite(GOOD)
-                .ticker(() -> clock.elapsed().toNanos())
-                .build();
+        passes = Directory.cache(clock, GOOD);
     }
 
     /// Notes a pending interaction. It is handled before it is acknowledged, so a reply may be ready before the token
@@ -57,11 +51,9 @@ public final class Tokens {
 
     Optional<Grant> newest(String channel, String user) {
         var recipient = new Recipient(channel, user);
-        var known = Optional.ofNullable(passes.getIfPresent(recipient));
-        if (known.isPresent()) {
-            return known;
+        if (passes.getIfPresent(recipient) == null) {
+            awaitSettled(recipient);
         }
-        awaitSettled(recipient);
         return Optional.ofNullable(passes.getIfPresent(recipient));
     }
 

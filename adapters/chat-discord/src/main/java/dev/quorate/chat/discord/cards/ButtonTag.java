@@ -2,15 +2,12 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.notice.Card;
-import java.util.Arrays;
 import java.util.Optional;
 
 /// The data in a button or a modal: its action, and the plan that it applies to.
 ///
 /// - `digest`: all 64 hex digits of the plan's digest
 public record ButtonTag(ButtonId button, String digest) {
-    private static final int DIGITS = 64;
-
     public ButtonTag {
         if (!isDigest(digest)) {
             throw new IllegalArgumentException("no digest of a plan: " + digest);
@@ -32,13 +29,11 @@ public record ButtonTag(ButtonId button, String digest) {
         if (colon < 0 || !isDigest(customId.substring(colon + 1))) {
             return Optional.empty();
         }
-        return Arrays.stream(ButtonId.values())
-                .filter(button -> button.id().equals(customId.substring(0, colon)))
-                .findFirst()
+        return ButtonId.of(customId.substring(0, colon))
                 .map(button -> new ButtonTag(button, customId.substring(colon + 1)));
     }
 
     private static boolean isDigest(String text) {
-        return text.length() == DIGITS && text.chars().allMatch(c -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'));
+        return text.matches("[0-9a-f]{64}");
     }
 }

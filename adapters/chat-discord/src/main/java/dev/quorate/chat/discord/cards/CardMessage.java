@@ -25,10 +25,6 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 public final class CardMessage {
     private CardMessage() {}
 
-    static MessageCreateData of(Card card) {
-        return of(card, Optional.empty());
-    }
-
     static MessageCreateData of(Card card, Optional<Sheet.Link> page) {
         var view = view(card);
         var parts = new ArrayList<MessageTopLevelComponent>();

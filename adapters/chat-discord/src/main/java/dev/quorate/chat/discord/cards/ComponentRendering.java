@@ -12,13 +12,8 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
 public final class ComponentRendering extends SheetRendering<MessageCreateData> {
-
     public ComponentRendering(Optional<PageAddress> page) {
         super(page);
-    }
-
-    public ComponentRendering() {
-        this(Optional.empty());
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.Tokens;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import net.dv8tion.jda.api.entities.Message;
 import net.dv8tion.jda.api.exceptions.ErrorResponseException;
 import net.dv8tion.jda.api.interactions.Interaction;
 import net.dv8tion.jda.api.interactions.callbacks.IAutoCompleteCallback;
@@ -41,29 +43,25 @@ final class Acknowledger {
 
     /// Acknowledges the interaction without showing anything.
     <I extends Interaction & IMessageEditCallback> void taken(I interaction, DiscordLocation location) {
-        send(interaction, interaction.deferEdit(), () -> keep(interaction, location), () -> tokens.settle(location));
+        send(interaction, interaction.deferEdit(), Optional.of(location));
     }
 
     /// Acknowledges the interaction with a private reply.
     <I extends Interaction & IReplyCallback> void taken(I interaction, DiscordLocation location, String words) {
-        send(
-                interaction,
-                whispered(interaction, words),
-                () -> keep(interaction, location),
-                () -> tokens.settle(location));
+        send(interaction, whispered(interaction, words), Optional.of(location));
     }
 
     /// Replies privately that nothing was done.
     void refused(IReplyCallback interaction, String words) {
-        send(interaction, whispered(interaction, words), () -> {}, () -> {});
+        send(interaction, whispered(interaction, words), Optional.empty());
     }
 
     void open(IModalCallback interaction, Modal modal) {
-        send(interaction, interaction.replyModal(modal), () -> {}, () -> {});
+        send(interaction, interaction.replyModal(modal), Optional.empty());
     }
 
     void choices(IAutoCompleteCallback interaction, List<Command.Choice> choices) {
-        send(interaction, interaction.replyChoices(choices), () -> {}, () -> {});
+        send(interaction, interaction.replyChoices(choices), Optional.empty());
     }
 
     private static RestAction<?> whispered(IReplyCallback interaction, String words) {
@@ -71,7 +69,7 @@ final class Acknowledger {
                 .reply(words)
                 .setEphemeral(true)
                 .setSuppressEmbeds(true)
-                .setAllowedMentions(EnumSet.noneOf(net.dv8tion.jda.api.entities.Message.MentionType.class));
+                .setAllowedMentions(EnumSet.noneOf(Message.MentionType.class));
     }
 
     private void keep(Interaction interaction, DiscordLocation location) {
@@ -81,21 +79,21 @@ final class Acknowledger {
     /// Sends the answer. Discord may deliver twice but accepts one answer, so a second copy is ignored unless the
     /// first answer failed.
     ///
-    /// - `last`: runs whether or not Discord accepted the answer
-    private void send(Interaction interaction, RestAction<?> answer, Runnable then, Runnable last) {
+    /// - `expected`: where a private reply may be waiting for the token; it waits no longer, whatever Discord says
+    private void send(Interaction interaction, RestAction<?> answer, Optional<DiscordLocation> expected) {
         if (answered.asMap().putIfAbsent(interaction.getId(), true) != null) {
-            last.run();
+            expected.ifPresent(tokens::settle);
             return;
         }
         answer.queue(
                 _ -> {
-                    then.run();
-                    last.run();
+                    expected.ifPresent(location -> keep(interaction, location));
+                    expected.ifPresent(tokens::settle);
                 },
                 why -> {
                     answered.invalidate(interaction.getId());
                     lost(why);
-                    last.run();
+                    expected.ifPresent(tokens::settle);
                 });
     }
 

@@ -9,8 +9,6 @@ import dev.quorate.core.delivery.MessageIndex.Posted;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
 import java.util.Set;
@@ -23,34 +21,17 @@ import net.dv8tion.jda.api.modals.Modal;
 
 /// Turns button clicks and submitted forms into the equivalent typed commands. They count only on the message that
 /// really shows the plan's card, so a forged or copied custom id has no effect.
-final class Clicks {
-
+record Clicks(
+        MessageIndex messageIndex,
+        Forms forms,
+        Set<String> guilds,
+        MessageHandler handler,
+        Acknowledger answers,
+        Clock clock) {
     static final String NOT_READ = "I did nothing. These are not the last four digits of the plan's digest. They are"
             + " at the end of the file with the whole plan, in this thread; read it and approve again.";
 
     static final String NOT_SURE = "I did nothing. To abort the run, click Abort run again and type abort.";
-
-    private final MessageIndex messageIndex;
-    private final Forms forms;
-    private final Set<String> guilds;
-    private final MessageHandler handler;
-    private final Acknowledger answers;
-    private final Clock clock;
-
-    Clicks(
-            MessageIndex messageIndex,
-            Forms forms,
-            Set<String> guilds,
-            MessageHandler handler,
-            Acknowledger answers,
-            Clock clock) {
-        this.messageIndex = messageIndex;
-        this.forms = forms;
-        this.guilds = guilds;
-        this.handler = handler;
-        this.answers = answers;
-        this.clock = clock;
-    }
 
     /// A valid click: a person pressed the tag on its own card, in one of our rooms.
     private record Press(ButtonTag tag, DiscordLocation location) {}
@@ -59,20 +40,14 @@ final class Clicks {
         var command = ButtonId.said(click.getComponentId());
         var user = click.getUser();
         if (command.isPresent() && !user.isBot() && !user.isSystem()) {
-            switch (Origin.of(click, guilds)) {
-                case Origin.Room room ->
-                    said(click, room.of(click.getMessageId(), user.getId()), command.get(), "click/" + click.getId());
-                case Origin.Direct(var channel) ->
-                    said(
-                            click,
-                            DiscordLocation.direct(channel, click.getMessageId(), user.getId()),
-                            command.get(),
-                            "click/" + click.getId());
-                case Origin.Elsewhere _ -> answers.refused(click, ButtonId.NOT_ON_CARD);
-            }
-            return;
+            Origin.of(click, guilds)
+                    .locate(click.getMessageId(), user.getId())
+                    .ifPresentOrElse(
+                            location -> said(click, location, command.get(), "click/" + click.getId()),
+                            () -> answers.refused(click, ButtonId.NOT_ON_CARD));
+        } else {
+            onCard(click);
         }
-        onCard(click);
     }
 
     private void onCard(ButtonInteraction click) {
@@ -143,12 +118,7 @@ final class Clicks {
     private <I extends Interaction & IReplyCallback & IMessageEditCallback> void said(
             I interaction, DiscordLocation location, String words, String delivery) {
         answers.expect(location);
-        handler.handle(new Incoming(
-                IncomingMessages.account(location.user()),
-                location.place(),
-                words,
-                location.isDirect() ? Manner.PRIVATE : Manner.ADDRESSED,
-                Optional.of(delivery)));
+        handler.handle(location.toCommand(words, delivery));
         answers.taken(interaction, location);
     }
 

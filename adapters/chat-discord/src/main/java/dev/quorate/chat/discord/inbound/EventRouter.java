@@ -18,23 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Dispatches Discord's events by type. Registers the whole `/quorate` only in the guilds that the bot serves.
-final class EventRouter implements EventListener {
+record EventRouter(
+        CommandTree tree, Set<String> guilds, IncomingMessages messages, Interactions interactions, Clicks clicks)
+        implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventRouter.class);
-
-    private final CommandTree tree;
-    private final Set<String> guilds;
-    private final IncomingMessages messages;
-    private final Interactions interactions;
-    private final Clicks clicks;
-
-    EventRouter(
-            CommandTree tree, Set<String> guilds, IncomingMessages messages, Interactions interactions, Clicks clicks) {
-        this.tree = tree;
-        this.guilds = guilds;
-        this.messages = messages;
-        this.interactions = interactions;
-        this.clicks = clicks;
-    }
 
     @Override
     public void onEvent(GenericEvent event) {

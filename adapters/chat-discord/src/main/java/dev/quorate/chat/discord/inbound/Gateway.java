@@ -44,7 +44,6 @@ public final class Gateway implements AutoCloseable {
     private static final Duration TO_CONNECT = Duration.ofSeconds(10);
     private static final Duration TO_CLOSE = Duration.ofSeconds(3);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
-    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
 
     /// Discord's URLs and the bot's token.
     ///
@@ -64,9 +63,6 @@ public final class Gateway implements AutoCloseable {
     private final EventListener reception;
     private final Clock clock;
     private final Retry retry;
-    private final Thread supervisor = Thread.ofVirtual().name("discord-gateway").unstarted(this::supervise);
-    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
-    private volatile boolean closed;
 
     /// Receives the close code of the latest JDA. Each JDA has its own queue, because one that failed to log in may
     /// report its end when the next is already running.
@@ -78,28 +74,22 @@ public final class Gateway implements AutoCloseable {
         this.reception = reception;
         this.clock = clock;
         sessions = new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStarts.left(rest), clock), clock);
-        retry = new Retry("Discord", clock, now -> reach = now);
+        retry = new Retry("Discord", clock);
     }
 
     /// Returns immediately, since Discord may be unreachable.
     public void start() {
-        supervisor.start();
+        retry.start("discord-gateway", this::keepUp);
     }
 
     public ConnectionState reach() {
-        return reach;
+        return retry.state();
     }
 
     /// Closes the gateway. A login in progress cannot be canceled; if it finishes later, its session is ended then.
     @Override
     public void close() {
-        closed = true;
-        supervisor.interrupt();
-        try {
-            supervisor.join(TO_CLOSE.plusSeconds(1));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        retry.stop(TO_CLOSE.plusSeconds(1));
     }
 
     private static void end(JDA jda) {
@@ -114,17 +104,9 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void supervise() {
-        try {
-            keepUp();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     private void keepUp() throws InterruptedException {
         var tries = 0;
-        while (!closed) {
+        while (!retry.isStopped()) {
             retry.pause(tries);
             var since = clock.elapsed();
             var session = retry.until(this::begun);
@@ -134,21 +116,20 @@ public final class Gateway implements AutoCloseable {
             var code = awaitEnd(session.get());
             var advice = GatewayAdvice.about(code);
             if (advice.isPresent()) {
-                reach = new ConnectionState.Refused(advice.get());
+                retry.report(new ConnectionState.Refused(advice.get()));
                 LOG.error("Discord: {}", advice.get());
                 return;
             }
-            reach = new ConnectionState.Connecting("the session ended with " + code);
+            retry.report(new ConnectionState.Connecting("the session ended with " + code));
             LOG.warn("Discord ended the session with {}; beginning another", code);
-            var lived = clock.elapsed().minus(since);
-            tries = lived.compareTo(SHORT_LIFE) >= 0 ? 0 : tries + 1;
+            tries = Retry.countTries(tries, clock.elapsed().minus(since));
         }
     }
 
     /// Waits for the session's close code. Ends the session if this gateway is closed, so that it answers nobody.
     private int awaitEnd(JDA session) throws InterruptedException {
         try {
-            if (closed) {
+            if (retry.isStopped()) {
                 throw new InterruptedException("closed while logging in");
             }
             return end.take();
@@ -216,7 +197,7 @@ public final class Gateway implements AutoCloseable {
             case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
             case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
             case SessionDisconnectEvent _ -> {
-                reach = new ConnectionState.Connecting("the connection was lost");
+                retry.report(new ConnectionState.Connecting("the connection was lost"));
                 LOG.info("Discord: the connection was lost; connecting again");
             }
             case ShutdownEvent last -> {
@@ -227,7 +208,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void connected(String text) {
-        reach = new ConnectionState.Ready(text);
+        retry.report(new ConnectionState.Ready(text));
         LOG.info("Discord: {}", text);
     }
 }

@@ -2,10 +2,8 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.delivery.PromptHandler;
-import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.Set;
 import net.dv8tion.jda.api.JDA;
@@ -20,37 +18,21 @@ import org.slf4j.LoggerFactory;
 
 /// Handles messages that mention the bot or reply to it; other input must be a command. Discord hides the content of
 /// other messages, because we do not request the privilege to read them. Edits are ignored.
-final class IncomingMessages {
+record IncomingMessages(Set<String> guilds, MessageHandler handler) {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingMessages.class);
 
     private static final String NOT_SHOWN =
             "I did nothing. You mentioned my role, and Discord does not show me what you"
                     + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
 
-    private final Set<String> guilds;
-    private final MessageHandler handler;
-
-    IncomingMessages(Set<String> guilds, MessageHandler handler) {
-        this.guilds = guilds;
-        this.handler = handler;
-    }
-
-    static People.Account account(String user) {
-        return new People.Account(DiscordLocation.CHAT, user);
-    }
-
     void written(Message message) {
         if (!isWrittenByAPerson(message) || message.getContentRaw().isBlank()) {
             return;
         }
-        var user = message.getAuthor().getId();
-        switch (Origin.of(message, guilds)) {
-            case Origin.Room room ->
-                manner(message).ifPresent(manner -> handle(message, room.of(message.getId(), user), manner));
-            case Origin.Direct(var channel) ->
-                handle(message, DiscordLocation.direct(channel, message.getId(), user), Manner.PRIVATE);
-            case Origin.Elsewhere _ -> {}
-        }
+        Origin.of(message, guilds)
+                .locate(message.getId(), message.getAuthor().getId())
+                .ifPresent(
+                        location -> manner(message, location).ifPresent(manner -> handle(message, location, manner)));
     }
 
     /// The two-person rule needs people, so bots, webhooks and Discord's system messages do not count.
@@ -65,7 +47,10 @@ final class IncomingMessages {
     }
 
     /// Discord shows us a reply to one of our messages, whether or not it is meant for us.
-    private static Optional<Manner> manner(Message message) {
+    private static Optional<Manner> manner(Message message, DiscordLocation location) {
+        if (location.isDirect()) {
+            return Optional.of(Manner.PRIVATE);
+        }
         var self = message.getJDA().getSelfUser();
         if (mentions(message, self.getId()) || ownRole(message).isPresent()) {
             return Optional.of(Manner.ADDRESSED);
@@ -117,17 +102,12 @@ final class IncomingMessages {
                 .map(role -> content.replace("<@&" + role + ">", " "))
                 .orElse(content);
         var text = IncomingText.typed(said, message.getJDA().getSelfUser().getId());
-        var delivery = Optional.of("msg/" + message.getId());
         try {
-            handler.handle(new Incoming(account(location.user()), location.place(), text, manner, delivery));
+            handler.handle(location.toIncoming(text, manner, "msg/" + message.getId()));
         } catch (RuntimeException e) {
             LOG.error("A message of Discord could not be kept", e);
-            notKept(message);
+            // The normal path would store the reply first, and Discord does not redeliver a message.
+            message.reply(PromptHandler.NOT_KEPT).mentionRepliedUser(false).queue();
         }
-    }
-
-    /// Replies directly, since the normal path stores a reply first. Discord does not redeliver a message.
-    private static void notKept(Message message) {
-        message.reply(PromptHandler.NOT_KEPT).mentionRepliedUser(false).queue();
     }
 }

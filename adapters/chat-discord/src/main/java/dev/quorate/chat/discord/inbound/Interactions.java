@@ -4,8 +4,6 @@ import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
 import java.util.Map;
@@ -19,28 +17,14 @@ import net.dv8tion.jda.api.interactions.commands.OptionMapping;
 import net.dv8tion.jda.api.interactions.commands.SlashCommandInteraction;
 
 /// Turns `/quorate` into the equivalent typed command, and suggests values while somebody fills it in.
-final class Interactions {
+record Interactions(
+        CommandTree tree, Completion completion, Set<String> guilds, MessageHandler handler, Acknowledger answers) {
     static final String NOT_HERE = "I did nothing. I answer in the channels of the servers that I am set up for, and"
             + " questions in a direct message to me.";
 
     private static final int MOST_CHOICES = 25;
     private static final int LONGEST_CHOICE = 100;
     private static final int SHOWN = 300;
-
-    private final CommandTree tree;
-    private final Completion completion;
-    private final Set<String> guilds;
-    private final MessageHandler handler;
-    private final Acknowledger answers;
-
-    Interactions(
-            CommandTree tree, Completion completion, Set<String> guilds, MessageHandler handler, Acknowledger answers) {
-        this.tree = tree;
-        this.completion = completion;
-        this.guilds = guilds;
-        this.handler = handler;
-        this.answers = answers;
-    }
 
     void commanded(SlashCommandInteraction command) {
         var sentence = tree.find(command.getFullCommandName()).map(offer -> offer.sentence(filled(command)));
@@ -51,27 +35,17 @@ final class Interactions {
             return;
         }
         switch (Origin.of(command, guilds)) {
-            case Origin.Room room ->
-                said(command, room.commanded(command.getId(), user.getId()), sentence.get(), Manner.ADDRESSED);
+            case Origin.Room room -> said(command, room.commanded(command.getId(), user.getId()), sentence.get());
             case Origin.Direct(var channel) ->
-                said(
-                        command,
-                        DiscordLocation.direct(channel, command.getId(), user.getId()),
-                        sentence.get(),
-                        Manner.PRIVATE);
+                said(command, DiscordLocation.direct(channel, command.getId(), user.getId()), sentence.get());
             case Origin.Elsewhere _ -> answers.refused(command, NOT_HERE);
         }
     }
 
     /// The handler returns in time, and tells the person if it could not keep the words.
-    private void said(SlashCommandInteraction command, DiscordLocation location, String sentence, Manner manner) {
+    private void said(SlashCommandInteraction command, DiscordLocation location, String sentence) {
         answers.expect(location);
-        handler.handle(new Incoming(
-                IncomingMessages.account(location.user()),
-                location.place(),
-                sentence,
-                manner,
-                Optional.of("cmd/" + command.getId())));
+        handler.handle(location.toCommand(sentence, "cmd/" + command.getId()));
         answers.taken(command, location, read(sentence));
     }
 

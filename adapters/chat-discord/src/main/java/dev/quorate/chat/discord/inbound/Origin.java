@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
+import java.util.Optional;
 import java.util.Set;
 import net.dv8tion.jda.api.entities.Message;
 import net.dv8tion.jda.api.entities.channel.Channel;
@@ -18,13 +19,6 @@ sealed interface Origin {
     record Room(String channel, String within) implements Origin {
         boolean isThread() {
             return !channel.equals(within);
-        }
-
-        /// Returns where to answer a message.
-        DiscordLocation of(String message, String user) {
-            return isThread()
-                    ? DiscordLocation.thread(channel, within, user)
-                    : DiscordLocation.top(channel, message, user);
         }
 
         /// Returns where to answer an interaction that has no message.
@@ -45,6 +39,17 @@ sealed interface Origin {
 
     /// A guild that the bot does not serve, or a place where a user runs a personal installation of the app.
     record Elsewhere() implements Origin {}
+
+    /// Returns where to answer a message; empty where the bot does not answer.
+    default Optional<DiscordLocation> locate(String message, String user) {
+        return switch (this) {
+            case Room room
+            when room.isThread() -> Optional.of(DiscordLocation.thread(room.channel(), room.within(), user));
+            case Room room -> Optional.of(DiscordLocation.top(room.channel(), message, user));
+            case Direct(var channel) -> Optional.of(DiscordLocation.direct(channel, message, user));
+            case Elsewhere _ -> Optional.empty();
+        };
+    }
 
     /// In a guild, requires that the guild itself installed the app. An app that a user installed personally acts with
     /// that user's rights wherever they are.

@@ -110,7 +110,7 @@ final class DiscordClientTest {
                 .offering(IntStream.range(0, buttons)
                         .mapToObj(n -> "restart member m" + n)
                         .toList());
-        return new ComponentRendering()
+        return new ComponentRendering(Optional.empty())
                 .line(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
                 .message();
     }

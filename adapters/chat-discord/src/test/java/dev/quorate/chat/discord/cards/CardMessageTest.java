@@ -13,6 +13,7 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
@@ -29,7 +30,7 @@ final class CardMessageTest {
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
         return cards().entrySet().stream()
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
-                    var message = CardMessage.of(card.getValue());
+                    var message = CardMessage.of(card.getValue(), Optional.empty());
                     Measure.isWithinLimits(message);
                     RenderedJson.matches("card-" + card.getKey(), List.of(message));
                 }));
@@ -60,9 +61,9 @@ final class CardMessageTest {
     @Test
     void who_sees_no_embeds_reads_the_steps_the_risk_the_arithmetic_and_the_digest() {
         for (var card : cards().values()) {
-            var json = RenderedJson.of(CardMessage.of(card));
+            var json = RenderedJson.of(CardMessage.of(card, Optional.empty()));
             assertThat(json.path("embeds")).isEmpty();
-            assertThat(read(CardMessage.of(card)).contains("After: "))
+            assertThat(read(CardMessage.of(card, Optional.empty())).contains("After: "))
                     .as("a forecast")
                     .isEqualTo(card.state() == RunState.WAITING);
         }
@@ -118,7 +119,7 @@ final class CardMessageTest {
     void every_step_of_a_plan_that_fits_is_on_the_card() {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
-            var shown = read(CardMessage.of(card));
+            var shown = read(CardMessage.of(card, Optional.empty()));
             assertThat(CardMessage.showsAll(card)).isTrue();
             CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
             assertThat(shown).contains(plan.digest().hex());
@@ -133,7 +134,7 @@ final class CardMessageTest {
     @Test
     void a_plan_that_does_not_fit_says_how_much_is_missing_and_is_approved_after_reading_only() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
-        var message = CardMessage.of(card);
+        var message = CardMessage.of(card, Optional.empty());
         Measure.isWithinLimits(message);
         assertThat(rows(card)).containsExactly("approve-after-reading deny", "plan recheck");
         assertThat(read(message))
@@ -145,7 +146,7 @@ final class CardMessageTest {
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
         for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
-            var message = CardMessage.of(card);
+            var message = CardMessage.of(card, Optional.empty());
             Measure.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
             assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
@@ -156,7 +157,7 @@ final class CardMessageTest {
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = card("waiting");
-        var rendered = new ComponentRendering().line(new Notice.PlanPreviewed(card));
+        var rendered = new ComponentRendering(Optional.empty()).line(new Notice.PlanPreviewed(card));
         Measure.isWithinLimits(rendered.message());
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
@@ -167,7 +168,7 @@ final class CardMessageTest {
     @Test
     void every_card_wakes_people_and_mentions_nobody() {
         cards().forEach((name, card) -> {
-            var message = CardMessage.of(card);
+            var message = CardMessage.of(card, Optional.empty());
             assertThat(message.isSuppressedNotifications()).as(name).isFalse();
             assertThat(Oracle.alive(RenderedJson.of(message))).as(name).isEmpty();
         });
@@ -178,7 +179,7 @@ final class CardMessageTest {
     }
 
     private static MessageCreateData message(String name) {
-        return CardMessage.of(card(name));
+        return CardMessage.of(card(name), Optional.empty());
     }
 
     private static Card card(String name) {
@@ -191,7 +192,7 @@ final class CardMessageTest {
 
     /// The actions of each row.
     private static List<String> rows(Card card) {
-        return rows(RenderedJson.of(CardMessage.of(card)))
+        return rows(RenderedJson.of(CardMessage.of(card, Optional.empty())))
                 .map(row -> RenderedJson.all(row.path("components")).stream()
                         .map(button -> ButtonTag.parse(button.path("custom_id").asText())
                                 .orElseThrow()
@@ -202,7 +203,7 @@ final class CardMessageTest {
     }
 
     private static List<JsonNode> buttons(Card card) {
-        return rows(RenderedJson.of(CardMessage.of(card)))
+        return rows(RenderedJson.of(CardMessage.of(card, Optional.empty())))
                 .flatMap(row -> RenderedJson.all(row.path("components")).stream())
                 .toList();
     }

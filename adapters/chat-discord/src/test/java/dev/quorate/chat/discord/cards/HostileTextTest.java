@@ -11,6 +11,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("simulations")
 final class HostileTextTest extends RenderingContract<MessageCreateData> {
-    private static final ComponentRendering RENDERING = new ComponentRendering();
+    private static final ComponentRendering RENDERING = new ComponentRendering(Optional.empty());
     private static final int ROUNDS = Sample.size(25, 500);
     private static final String BOB = "80351110224678912";
 

@@ -11,6 +11,7 @@ import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import net.dv8tion.jda.api.modals.Modal;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +72,7 @@ final class ModalsTest {
         var digest = TOO_LONG.request().plan().digest().hex();
         var proof = digest.substring(60);
         assertThat(WholePlan.document(TOO_LONG).text()).endsWith(proof + "\n");
-        for (var shown : List.of(CardMessage.of(TOO_LONG), CardMessage.preview(TOO_LONG))) {
+        for (var shown : List.of(CardMessage.of(TOO_LONG, Optional.empty()), CardMessage.preview(TOO_LONG))) {
             assertThat(CardMessageTest.read(shown)).doesNotContain(digest);
         }
         assertThat(text(modal))

@@ -7,6 +7,7 @@ import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -72,14 +73,14 @@ final class OracleTest {
 
     @Test
     void a_mention_is_alive_unless_it_is_meant() {
-        var call = RenderedJson.of(new ComponentRendering().call(card(), List.of("80351110224678912")));
+        var call = RenderedJson.of(new ComponentRendering(Optional.empty()).call(card(), List.of("80351110224678912")));
         assertThat(Oracle.alive(call)).hasSize(3);
         assertThat(Oracle.alive(call, Set.of("80351110224678912"))).isEmpty();
     }
 
     @Test
     void parts_that_we_never_post_are_found_and_so_are_mentions_that_are_let_through() {
-        var message = (ObjectNode) RenderedJson.of(CardMessage.of(card()));
+        var message = (ObjectNode) RenderedJson.of(CardMessage.of(card(), Optional.empty()));
         assertThat(Oracle.alive(message)).isEmpty();
         assertThat(Oracle.alive(RenderedJson.parsed("{\"content\": \"a\"}"))).hasSize(1);
         message.set("allowed_mentions", RenderedJson.parsed("{\"parse\": [\"everyone\"]}"));

@@ -17,6 +17,7 @@ import dev.quorate.core.run.Slice;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests what the thread below a card shows.
 final class ThreadTest {
-    private static final ComponentRendering RENDERING = new ComponentRendering();
+    private static final ComponentRendering RENDERING = new ComponentRendering(Optional.empty());
     private static final String PLAN = "7f3a91c2";
     private static final String BOB = "80351110224678912";
     private static final String CAROL = "290926798626357999";

@@ -6,8 +6,10 @@ import com.slack.api.model.Conversation;
 import com.slack.api.model.User;
 import dev.quorate.core.delivery.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Pure checks that refuse accounts and rooms that may not decide, with advice. Refuses a room that other
 /// organizations can see or soon may. In an Enterprise Grid the whole organization counts as ours: the configuration
@@ -96,11 +98,11 @@ final class AccountEligibility {
         return !enterprise.isEmpty() && !enterprise.equals(home.enterprise());
     }
 
-    private static boolean isElsewhere(@org.jspecify.annotations.Nullable String team, Directory.Home home) {
+    private static boolean isElsewhere(@Nullable String team, Directory.Home home) {
         return team != null && !team.isEmpty() && !team.equals(home.team());
     }
 
-    private static boolean hasOthers(java.util.@org.jspecify.annotations.Nullable List<String> teams) {
+    private static boolean hasOthers(@Nullable List<String> teams) {
         return teams != null && !teams.isEmpty();
     }
 }

@@ -54,9 +54,9 @@ public final class Directory {
         this.clock = clock;
         roomLooks = SlackDialect.tierThree();
         pauses = new Pauses(clock);
-        users = cache(clock);
-        rooms = cache(clock);
-        homes = cache(clock);
+        users = cache(clock, FRESH);
+        rooms = cache(clock, FRESH);
+        homes = cache(clock, FRESH);
     }
 
     /// Returns why this account may not decide in this place at the moment. May take seconds.
@@ -66,7 +66,7 @@ public final class Directory {
             return AccountEligibility.REFUSALS.notSaidHere();
         }
         try {
-            var home = looked(homes, "", this::home);
+            var home = home();
             var user = looked(users, account.id(), () -> user(account.id()));
             var room = looked(rooms, channel.get(), () -> room(channel.get()));
             return AccountEligibility.about(user, account.id(), home)
@@ -82,7 +82,7 @@ public final class Directory {
             return AccountEligibility.REFUSALS.notSaidHere();
         }
         try {
-            var home = looked(homes, "", this::home);
+            var home = home();
             return AccountEligibility.about(looked(users, account.id(), () -> user(account.id())), account.id(), home);
         } catch (Unanswered e) {
             return AccountEligibility.REFUSALS.notLookedUp(e);
@@ -100,7 +100,7 @@ public final class Directory {
 
     private Optional<Refusal> refusalFor(String channel) {
         try {
-            var home = looked(homes, "", this::home);
+            var home = home();
             return AccountEligibility.about(looked(rooms, channel, () -> room(channel)), channel, home);
         } catch (Unanswered e) {
             return AccountEligibility.REFUSALS.notLookedUp(e);
@@ -144,7 +144,7 @@ public final class Directory {
     }
 
     private Home home() {
-        return home(answered("auth.test", () -> methods.authTest(request -> request)));
+        return looked(homes, "", () -> home(answered("auth.test", slack -> slack.authTest(request -> request))));
     }
 
     static Home home(AuthTestResponse answer) {
@@ -154,14 +154,14 @@ public final class Directory {
     }
 
     private User user(String id) {
-        var user = answered("users.info", () -> methods.usersInfo(request -> request.user(id)))
+        var user = answered("users.info", slack -> slack.usersInfo(request -> request.user(id)))
                 .getUser();
         return Objects.requireNonNullElseGet(user, User::new);
     }
 
     private Conversation room(String id) {
         awaitTurn("conversations.info");
-        var room = answered("conversations.info", () -> methods.conversationsInfo(request -> request.channel(id)))
+        var room = answered("conversations.info", slack -> slack.conversationsInfo(request -> request.channel(id)))
                 .getChannel();
         return Objects.requireNonNullElseGet(room, Conversation::new);
     }
@@ -193,14 +193,10 @@ public final class Directory {
         }
     }
 
-    private interface Question<T> {
-        T ask() throws IOException, SlackApiException;
-    }
-
-    private <R extends SlackApiTextResponse> R answered(String method, Question<R> question) {
+    private <R extends SlackApiTextResponse> R answered(String method, SlackCall<R> call) {
         awaitPause(method);
         try {
-            var answer = question.ask();
+            var answer = call.sendWith(methods);
             if (!answer.isOk()) {
                 throw new Unanswered(
                         method + " was answered `" + answer.getError() + "`", String.valueOf(answer.getError()));
@@ -217,10 +213,10 @@ public final class Directory {
     }
 
     /// Entries expire by the given clock, which tests can advance.
-    private static <T> Cache<String, T> cache(Clock clock) {
+    static <T> Cache<String, T> cache(Clock clock, Duration life) {
         return Caffeine.newBuilder()
                 .maximumSize(MOST)
-                .expireAfterWrite(FRESH)
+                .expireAfterWrite(life)
                 .ticker(() -> clock.elapsed().toNanos())
                 .build();
     }

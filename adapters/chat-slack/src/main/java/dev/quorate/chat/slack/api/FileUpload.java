@@ -8,6 +8,7 @@ import dev.quorate.core.delivery.Result;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okio.BufferedSink;
@@ -15,36 +16,20 @@ import okio.Okio;
 
 /// Uploads a file in three calls: get a URL, send the bytes there, post the message. Nothing is visible before the
 /// last call, so an upload that fails earlier can be restarted.
-final class FileUpload {
+record FileUpload(OkHttpClient http, WebApi api) {
     private static final MediaType BYTES = MediaType.get("application/octet-stream");
 
     /// The slowest upload rate that we wait for, in bytes a second.
     private static final long SLOWEST = 1L << 20;
 
-    private final SlackHttp slack;
-    private final WebApi api;
-
-    FileUpload(SlackHttp slack, WebApi api) {
-        this.slack = slack;
-        this.api = api;
-    }
-
     Result<String> upload(ChatClient.Upload file, Body body) {
         var address = api.call(
                 "files.getUploadURLExternal",
-                (slack, token) -> slack.filesGetUploadURLExternal(request -> request.token(token)
-                        .filename(file.fileName())
+                slack -> slack.filesGetUploadURLExternal(request -> request.filename(file.fileName())
                         .length(Math.toIntExact(body.length()))
                         .altTxt(file.altText().isEmpty() ? null : file.altText())),
                 answer -> answer);
-        return switch (address) {
-            case Result.Done<FilesGetUploadURLExternalResponse>(var to) -> sent(file, to, body);
-            case Result.Later<FilesGetUploadURLExternalResponse>(var pause) -> new Result.Later<>(pause);
-            case Result.Unreached<FilesGetUploadURLExternalResponse>(var why) -> new Result.Unreached<>(why);
-            case Result.Unknown<FilesGetUploadURLExternalResponse>(var why) -> new Result.Unreached<>(why);
-            case Result.Refused<FilesGetUploadURLExternalResponse>(var error, var whatToDo, var reach) ->
-                new Result.Refused<>(error, whatToDo, reach);
-        };
+        return unknownToUnreached(address).then(to -> sent(file, to, body));
     }
 
     /// Sends the bytes to the URL exactly as given. The URL is itself a secret, and no token is sent to it.
@@ -54,11 +39,11 @@ final class FileUpload {
                 .post(streamed(body))
                 .build();
         var most = SlackHttp.CALL.plusSeconds(body.length() / SLOWEST);
-        var http = slack.http().newBuilder().callTimeout(most).build();
-        try (var answer = http.newCall(request).execute()) {
+        var client = http.newBuilder().callTimeout(most).build();
+        try (var answer = client.newCall(request).execute()) {
             return answer.isSuccessful()
                     ? completed(file, to.getFileId())
-                    : failed(answer.code(), answer.header("Retry-After"));
+                    : unknownToUnreached(api.status("upload", answer.code(), answer.header("Retry-After")));
         } catch (IOException e) {
             return new Result.Unreached<>("upload: " + e.getClass().getSimpleName());
         }
@@ -85,16 +70,15 @@ final class FileUpload {
         };
     }
 
-    private Result<String> failed(int status, @org.jspecify.annotations.Nullable String retryAfter) {
-        Result<String> outcome = api.status("upload", status, retryAfter);
-        return outcome instanceof Result.Unknown<String>(var why) ? new Result.Unreached<>(why) : outcome;
+    /// Nothing is visible before the last call, so an earlier one that broke off has had no effect.
+    private static <T> Result<T> unknownToUnreached(Result<T> outcome) {
+        return outcome instanceof Result.Unknown<T>(var why) ? new Result.Unreached<>(why) : outcome;
     }
 
     private Result<String> completed(ChatClient.Upload file, String id) {
         return api.call(
                 "files.completeUploadExternal",
-                (slack, token) -> slack.filesCompleteUploadExternal(request -> request.token(token)
-                        .files(List.of(
+                slack -> slack.filesCompleteUploadExternal(request -> request.files(List.of(
                                 FileDetails.builder().id(id).title(file.title()).build()))
                         .channelId(file.channel())
                         .threadTs(file.thread().orElse(null))

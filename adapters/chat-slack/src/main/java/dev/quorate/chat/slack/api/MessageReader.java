@@ -37,8 +37,8 @@ final class MessageReader {
         if (me != null) {
             return pages(me, channel, thread, since);
         }
-        Result<AuthTestResponse> asked = api.call(
-                "auth.test", (slack, token) -> slack.authTest(request -> request.token(token)), answer -> answer);
+        Result<AuthTestResponse> asked =
+                api.call("auth.test", slack -> slack.authTest(request -> request), answer -> answer);
         return asked.then(answer -> {
             self = answer;
             return pages(answer, channel, thread, since);
@@ -86,8 +86,7 @@ final class MessageReader {
         return thread.isPresent()
                 ? api.call(
                         "conversations.replies",
-                        (slack, token) -> slack.conversationsReplies(request -> request.token(token)
-                                .channel(channel)
+                        slack -> slack.conversationsReplies(request -> request.channel(channel)
                                 .ts(thread.get())
                                 .oldest(oldest)
                                 .cursor(next)
@@ -96,8 +95,7 @@ final class MessageReader {
                         answer -> new Page(answer.getMessages(), cursor(answer.getResponseMetadata())))
                 : api.call(
                         "conversations.history",
-                        (slack, token) -> slack.conversationsHistory(request -> request.token(token)
-                                .channel(channel)
+                        slack -> slack.conversationsHistory(request -> request.channel(channel)
                                 .oldest(oldest)
                                 .cursor(next)
                                 .limit(PAGE)

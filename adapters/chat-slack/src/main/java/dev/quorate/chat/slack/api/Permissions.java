@@ -32,18 +32,13 @@ public final class Permissions {
     /// Scopes of the bot's token, each with what it is needed for.
     public static Map<String, Set<String>> reasons() {
         var reasons = new TreeMap<String, Set<String>>();
-        NEEDED.forEach((use, scopes) -> scopes.forEach(scope -> reasons.merge(scope, Set.of(use), Permissions::both)));
+        NEEDED.forEach((use, scopes) -> scopes.forEach(
+                scope -> reasons.computeIfAbsent(scope, _ -> new TreeSet<>()).add(use)));
         return Map.copyOf(reasons);
     }
 
     /// The only scope of the app's own token, which Socket Mode needs.
     public static String ofAppToken() {
         return "connections:write";
-    }
-
-    private static Set<String> both(Set<String> some, Set<String> more) {
-        var all = new TreeSet<>(some);
-        all.addAll(more);
-        return Set.copyOf(all);
     }
 }

@@ -1,7 +1,6 @@
 package dev.quorate.chat.slack.api;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.quorate.chat.slack.cards.BlockKit;
@@ -23,7 +22,6 @@ final class ResponseUrls {
     private static final int USES = 5;
 
     private static final Duration GOOD = Duration.ofMinutes(29);
-    private static final int MOST = 10_000;
 
     private record ResponseUrl(String url, AtomicInteger used) {}
 
@@ -34,11 +32,7 @@ final class ResponseUrls {
     ResponseUrls(OkHttpClient http, String apiUrl, Clock clock) {
         this.http = http;
         origin = URI.create(apiUrl).resolve("/").toString();
-        passes = Caffeine.newBuilder()
-                .maximumSize(MOST)
-                .expireAfterWrite(GOOD)
-                .ticker(() -> clock.elapsed().toNanos())
-                .build();
+        passes = Directory.cache(clock, GOOD);
     }
 
     /// Keeps only a URL on the API's host or its `hooks.` subdomain, so that no payload makes us call another host.

@@ -1,37 +1,33 @@
 package dev.quorate.chat.slack.api;
 
-import com.slack.api.methods.MethodsClient;
+import com.slack.api.Slack;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
+import dev.quorate.core.delivery.ChatSetupCheck;
 import dev.quorate.core.delivery.CheckResult;
-import dev.quorate.core.delivery.CheckResult.Grade;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the app before the bot runs: its tokens are valid, it has exactly the scopes that we need, and it is in its
 /// rooms. Changes nothing and posts nothing.
-public final class SetupCheck {
+public final class SetupCheck extends ChatSetupCheck {
     private static final String SCOPES = "x-oauth-scopes";
 
-    /// Checking more rooms would be slow, and could use up a running bot's room lookups for that minute.
-    private static final int MOST_ROOMS = 20;
-
-    private final MethodsClient methods;
+    private final Slack sdk;
     private final String apiUrl;
     private final Token botToken;
-    private final List<CheckResult> findings = new ArrayList<>();
 
-    private SetupCheck(MethodsClient methods, String apiUrl, Token botToken) {
-        this.methods = methods;
+    private SetupCheck(Slack sdk, String apiUrl, Token botToken) {
+        this.sdk = sdk;
         this.apiUrl = apiUrl;
         this.botToken = botToken;
     }
@@ -44,33 +40,32 @@ public final class SetupCheck {
             String apiUrl, Network network, Token botToken, Optional<Token> appToken, List<String> channels) {
         var http = new SlackHttp(apiUrl, network);
         try {
-            var check = new SetupCheck(http.methods(), apiUrl, botToken);
+            var check = new SetupCheck(http.sdk(), apiUrl, botToken);
             appToken.ifPresent(check::appToken);
             check.botToken(channels);
-            return List.copyOf(check.findings);
+            return check.results();
         } finally {
             http.close();
         }
     }
 
     private void botToken(List<String> channels) {
-        var us = asked("bot token", token -> methods.authTest(request -> request.token(token)));
+        var us = answered("bot token", botToken, slack -> slack.authTest(request -> request), "");
         us.ifPresent(answer -> {
             good("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
             scopes(answer);
-            channels.stream().limit(MOST_ROOMS).forEach(channel -> room(channel, answer));
-            if (channels.size() > MOST_ROOMS) {
-                poor(
-                        "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried",
-                        "check by hand that the bot is in the others, and that nobody else is");
-            }
+            checkRooms(
+                    channels,
+                    channel -> room(channel, answer),
+                    "check by hand that the bot is in the others, and that nobody else is");
         });
     }
 
     private void appToken(Token appToken) {
         answered(
                         "app token",
-                        () -> methods.appsConnectionsOpen(request -> request.token(appToken.secret())),
+                        appToken,
+                        slack -> slack.appsConnectionsOpen(request -> request),
                         "put an app-level token with the scope " + Permissions.ofAppToken()
                                 + " into its file (docs/start/slack.md)")
                 .ifPresent(_ -> good("app token: Socket Mode may be used"));
@@ -102,7 +97,7 @@ public final class SetupCheck {
         }
     }
 
-    private static Set<String> granted(@org.jspecify.annotations.Nullable Map<String, List<String>> headers) {
+    private static Set<String> granted(@Nullable Map<String, List<String>> headers) {
         var granted = new TreeSet<String>();
         if (headers != null) {
             headers.forEach((name, values) -> {
@@ -117,10 +112,7 @@ public final class SetupCheck {
 
     private void room(String channel, AuthTestResponse us) {
         var home = Directory.home(us);
-        asked(
-                        "room " + channel,
-                        token -> methods.conversationsInfo(
-                                request -> request.token(token).channel(channel)))
+        answered("room " + channel, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "")
                 .ifPresent(answer -> AccountEligibility.about(answer.getChannel(), channel, home)
                         .ifPresentOrElse(
                                 doubt -> bad("room " + channel + ": " + doubt.why(), doubt.instead()),
@@ -128,21 +120,10 @@ public final class SetupCheck {
                                         + answer.getChannel().getName())));
     }
 
-    private interface Question<T> {
-        T ask() throws IOException, SlackApiException;
-    }
-
-    private interface Called<T> {
-        T with(String token) throws IOException, SlackApiException;
-    }
-
-    private <T extends SlackApiTextResponse> Optional<T> asked(String what, Called<T> question) {
-        return answered(what, () -> question.with(botToken.secret()), "");
-    }
-
-    private <T extends SlackApiTextResponse> Optional<T> answered(String what, Question<T> question, String instead) {
+    private <T extends SlackApiTextResponse> Optional<T> answered(
+            String what, Token token, SlackCall<T> call, String instead) {
         try {
-            var answer = question.ask();
+            var answer = call.sendWith(sdk.methods(token.secret()));
             if (answer.isOk()) {
                 return Optional.of(answer);
             }
@@ -167,17 +148,5 @@ public final class SetupCheck {
                         instanceof Result.Refused<String>(_, var whatToDo, _)
                 ? whatToDo
                 : "try again in a minute";
-    }
-
-    private void good(String what) {
-        findings.add(new CheckResult(Grade.GOOD, what, ""));
-    }
-
-    private void poor(String what, String instead) {
-        findings.add(new CheckResult(Grade.POOR, what, instead));
-    }
-
-    private void bad(String what, String instead) {
-        findings.add(new CheckResult(Grade.BAD, what, instead));
     }
 }

@@ -2,10 +2,8 @@ package dev.quorate.chat.slack.api;
 
 import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
-import com.slack.api.methods.MethodsClient;
 import com.slack.api.util.http.SlackHttpClient;
 import dev.quorate.core.network.Network;
-import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -50,10 +48,6 @@ final class SlackHttp {
         return sdk;
     }
 
-    MethodsClient methods() {
-        return sdk.methods();
-    }
-
     OkHttpClient http() {
         return http;
     }
@@ -67,8 +61,7 @@ final class SlackHttp {
     /// Gives the proxy its login once. A second refusal is the answer.
     private static @Nullable Request withProxyLogin(Network network, Response refusal) {
         var request = refusal.request();
-        return network.proxyFor(request.url().uri())
-                .flatMap(WebProxy::authorization)
+        return network.proxyLogin(request.url().uri())
                 .filter(_ -> request.header("Proxy-Authorization") == null)
                 .map(login -> request.newBuilder()
                         .header("Proxy-Authorization", login)

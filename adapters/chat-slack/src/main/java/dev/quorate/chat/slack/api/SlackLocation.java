@@ -1,5 +1,7 @@
 package dev.quorate.chat.slack.api;
 
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -43,16 +45,17 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
         }
     }
 
-    public static SlackLocation top(String channel, String ts, String user) {
-        return new SlackLocation(channel, Kind.TOP, ts, user);
+    /// Like the other factories, returns empty for ids in an unknown format, to which no reply can be sent.
+    public static Optional<SlackLocation> top(String channel, String ts, String user) {
+        return checked(channel, Kind.TOP, ts, user);
     }
 
-    public static SlackLocation thread(String channel, String root, String user) {
-        return new SlackLocation(channel, Kind.THREAD, root, user);
+    public static Optional<SlackLocation> thread(String channel, String root, String user) {
+        return checked(channel, Kind.THREAD, root, user);
     }
 
-    public static SlackLocation command(String channel, String id, String user) {
-        return new SlackLocation(channel, Kind.COMMAND, id, user);
+    public static Optional<SlackLocation> command(String channel, String id, String user) {
+        return checked(channel, Kind.COMMAND, id, user);
     }
 
     /// Parses a place. Empty if it belongs to another chat or was not written by this class.
@@ -84,6 +87,16 @@ public record SlackLocation(String channel, Kind kind, String at, String user) {
     /// Returns where to reply: the thread's root, or the message, which becomes one. Empty for a slash command.
     public Optional<String> root() {
         return kind == Kind.COMMAND ? Optional.empty() : Optional.of(at);
+    }
+
+    /// Returns what this user said here, for the engine. `delivery` is the same if the chat delivers it again.
+    public Incoming toIncoming(String text, Incoming.Manner manner, String delivery) {
+        return new Incoming(new People.Account(CHAT, user), place(), text, manner, Optional.of(delivery));
+    }
+
+    /// Like `toIncoming`, for a slash command or a click, which is always meant for the bot.
+    public Incoming toCommand(String text, String delivery) {
+        return toIncoming(text, isDirect() ? Incoming.Manner.PRIVATE : Incoming.Manner.ADDRESSED, delivery);
     }
 
     /// Checks whether this is a conversation between the bot and one person.

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Calls Slack's Web API through its synchronous client.
 public final class WebApi implements ChatClient<Message>, AutoCloseable {
@@ -34,7 +35,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     public WebApi(String apiUrl, Token token, Network network, Clock clock) {
         slack = new SlackHttp(apiUrl, network);
         this.token = token;
-        fileUpload = new FileUpload(slack, this);
+        fileUpload = new FileUpload(slack.http(), this);
         reader = new MessageReader(this, clock);
         pauses = new Pauses(clock);
         responses = new ResponseUrls(slack.http(), apiUrl, clock);
@@ -47,16 +48,14 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     public Result<Boolean> open(String trigger, View form) {
         return call(
                 "views.open",
-                (slack, secret) -> slack.viewsOpen(
-                        request -> request.token(secret).triggerId(trigger).viewAsString(BlockKit.json(form))),
+                slack -> slack.viewsOpen(request -> request.triggerId(trigger).viewAsString(BlockKit.json(form))),
                 _ -> true);
     }
 
     public Result<Boolean> publish(String user, View home) {
         return call(
                 "views.publish",
-                (slack, secret) -> slack.viewsPublish(
-                        request -> request.token(secret).userId(user).viewAsString(BlockKit.json(home))),
+                slack -> slack.viewsPublish(request -> request.userId(user).viewAsString(BlockKit.json(home))),
                 _ -> true);
     }
 
@@ -64,8 +63,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     public Result<String> post(Post<Message> post) {
         return call(
                 "chat.postMessage",
-                (slack, secret) -> slack.chatPostMessage(request -> request.token(secret)
-                        .channel(post.channel())
+                slack -> slack.chatPostMessage(request -> request.channel(post.channel())
                         .threadTs(post.thread().orElse(null))
                         .replyBroadcast(post.broadcast())
                         .text(post.message().text())
@@ -82,8 +80,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     public Result<String> update(String channel, String ts, Message message) {
         return call(
                 "chat.update",
-                (slack, secret) -> slack.chatUpdate(request -> request.token(secret)
-                        .channel(channel)
+                slack -> slack.chatUpdate(request -> request.channel(channel)
                         .ts(ts)
                         .text(message.text())
                         .blocksAsString(BlockKit.json(message.blocks()))
@@ -99,8 +96,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         }
         return call(
                 "chat.postEphemeral",
-                (slack, secret) -> slack.chatPostEphemeral(request -> request.token(secret)
-                        .channel(channel)
+                slack -> slack.chatPostEphemeral(request -> request.channel(channel)
                         .user(user)
                         .threadTs(thread.orElse(null))
                         .text(message.text())
@@ -110,7 +106,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
                 _ -> true);
     }
 
-    /// Both ways of `ephemeral` are private.
+    /// An ephemeral message is private both by response URL and by the Web API.
     @Override
     public Result<Privately> confide(String channel, String user, Optional<String> thread, Message message) {
         return ephemeral(channel, user, thread, message).map(_ -> Privately.IN_THE_CHANNEL);
@@ -130,8 +126,8 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     public Optional<String> link(String channel, String ts) {
         var found = call(
                 "chat.getPermalink",
-                (slack, secret) -> slack.chatGetPermalink(
-                        request -> request.token(secret).channel(channel).messageTs(ts)),
+                slack -> slack.chatGetPermalink(
+                        request -> request.channel(channel).messageTs(ts)),
                 answer -> Optional.ofNullable(answer.getPermalink()));
         return found instanceof Result.Done<Optional<String>>(var url) ? url : Optional.empty();
     }
@@ -146,12 +142,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         slack.close();
     }
 
-    /// One method of the client.
-    interface Method<A extends SlackApiTextResponse> {
-        A with(MethodsClient slack, String token) throws IOException, SlackApiException;
-    }
-
-    <A extends SlackApiTextResponse, T> Result<T> call(String name, Method<A> method, Function<A, T> value) {
+    <A extends SlackApiTextResponse, T> Result<T> call(String name, SlackCall<A> method, Function<A, T> value) {
         var left = pauses.left(name);
         if (left.isPositive()) {
             return new Result.Later<>(left);
@@ -163,9 +154,10 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         return outcome;
     }
 
-    private <A extends SlackApiTextResponse, T> Result<T> called(String name, Method<A> method, Function<A, T> value) {
+    private <A extends SlackApiTextResponse, T> Result<T> called(
+            String name, SlackCall<A> method, Function<A, T> value) {
         try {
-            var answer = method.with(slack.methods(), token.secret());
+            var answer = method.sendWith(methods());
             if (answer.isOk()) {
                 return new Result.Done<>(value.apply(answer));
             }
@@ -179,6 +171,10 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         }
     }
 
+    private MethodsClient methods() {
+        return slack.sdk().methods(token.secret());
+    }
+
     private <T> Result<T> refused(String name, String error) {
         return error.equals("ratelimited") || error.equals("rate_limited")
                 ? new Result.Later<>(UNTOLD)
@@ -188,15 +184,13 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     /// Checks whether Slack answers us at all, using its simplest call.
     private boolean isServed() {
         try {
-            return slack.methods()
-                    .authTest(request -> request.token(token.secret()))
-                    .isOk();
+            return methods().authTest(request -> request).isOk();
         } catch (IOException | SlackApiException | RuntimeException _) {
             return false;
         }
     }
 
-    <T> Result<T> status(String name, int status, @org.jspecify.annotations.Nullable String retryAfter) {
+    <T> Result<T> status(String name, int status, @Nullable String retryAfter) {
         if (status == 429) {
             return new Result.Later<>(pause(retryAfter));
         }
@@ -205,7 +199,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
                 : Advice.of("http_" + status, name, this::isServed);
     }
 
-    static Duration pause(@org.jspecify.annotations.Nullable String retryAfter) {
+    static Duration pause(@Nullable String retryAfter) {
         return retryAfter != null && retryAfter.matches("[0-9]{1,5}")
                 ? Duration.ofSeconds(Math.max(1, Long.parseLong(retryAfter)))
                 : UNTOLD;

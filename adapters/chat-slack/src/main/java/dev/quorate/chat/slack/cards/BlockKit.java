@@ -17,19 +17,14 @@ public final class BlockKit {
     private BlockKit() {}
 
     public static String json(List<LayoutBlock> blocks) {
-        return posted(SLACK.toJsonTree(blocks));
+        return prune(SLACK.toJsonTree(blocks)).toString();
     }
 
     public static String json(View view) {
-        return posted(SLACK.toJsonTree(view));
+        return prune(SLACK.toJsonTree(view)).toString();
     }
 
-    private static String posted(JsonElement json) {
-        prune(json);
-        return json.toString();
-    }
-
-    private static void prune(JsonElement json) {
+    private static JsonElement prune(JsonElement json) {
         if (json instanceof JsonArray all) {
             all.forEach(BlockKit::prune);
         } else if (json instanceof JsonObject object) {
@@ -41,5 +36,6 @@ public final class BlockKit {
             }
             object.entrySet().forEach(entry -> prune(entry.getValue()));
         }
+        return json;
     }
 }

@@ -22,10 +22,6 @@ public final class BlockRendering extends SheetRendering<Message> {
         super(page);
     }
 
-    public BlockRendering() {
-        this(Optional.empty());
-    }
-
     @Override
     public Message card(Card card) {
         return CardMessage.of(card, linkOf(card));

@@ -22,10 +22,6 @@ public final class CardMessage {
 
     private CardMessage() {}
 
-    public static Message of(Card card) {
-        return of(card, Optional.empty());
-    }
-
     static Message of(Card card, Optional<Sheet.Link> page) {
         var view = view(card);
         var opening = List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + "."));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// - `team`: its workspace, `T0...`
 /// - `enterprise`: its organization in an Enterprise Grid, else empty
 public record BotIdentity(String user, String team, String enterprise) {
-    /// In a Grid any workspace may be ours, since no delivery lists them. Each ask and vote looks the account up.
+    /// In a Grid any workspace may be ours, since no delivery lists them. Requests and votes look the account up.
     boolean mayBeOurs(@Nullable String other) {
         return team.equals(other) || !enterprise.isEmpty();
     }

@@ -8,7 +8,6 @@ import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.delivery.MessageIndex.Posted;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
@@ -18,34 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns button clicks and submitted forms into the equivalent typed commands. A click counts only on the message that
 /// really shows the plan's card, so a forged or copied value has no effect.
-final class Clicks {
+record Clicks(
+        BotIdentity self,
+        MessageIndex messageIndex,
+        MessageHandler handler,
+        ModalForms modals,
+        FormOpener formOpener,
+        ClickReplies replies,
+        Clock clock,
+        Deduplicator deduplicator) {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
-
-    private final BotIdentity self;
-    private final MessageIndex messageIndex;
-    private final MessageHandler handler;
-    private final ModalForms modals;
-    private final FormOpener formOpener;
-    private final ClickReplies replies;
-    private final Clock clock;
-    private final Deduplicator deduplicator = new Deduplicator();
-
-    Clicks(
-            BotIdentity self,
-            MessageIndex messageIndex,
-            MessageHandler handler,
-            ModalForms modals,
-            FormOpener formOpener,
-            ClickReplies replies,
-            Clock clock) {
-        this.self = self;
-        this.messageIndex = messageIndex;
-        this.handler = handler;
-        this.modals = modals;
-        this.formOpener = formOpener;
-        this.replies = replies;
-        this.clock = clock;
-    }
 
     /// One click, with all that Slack reports about it. `form` identifies the message that had the button.
     private record Click(ButtonId button, Form form, SlackLocation location, String trigger, String delivery) {
@@ -119,7 +100,7 @@ final class Clicks {
         if (view == null
                 || user == null
                 || payload.getTeam() == null
-                || !isOurs(payload.getTeam().getId())) {
+                || !self.mayBeOurs(payload.getTeam().getId())) {
             return true;
         }
         var form = Form.of(view);
@@ -131,7 +112,7 @@ final class Clicks {
             return false;
         }
         var delivery = "view/" + text(view.getId());
-        SlackLocations.thread(form.get().channel(), form.get().root(), text(user.getId()))
+        SlackLocation.thread(form.get().channel(), form.get().root(), text(user.getId()))
                 .ifPresent(location -> {
                     if (isCurrentCard(form.get())) {
                         handle(location, words, delivery);
@@ -143,8 +124,7 @@ final class Clicks {
     }
 
     private void handle(SlackLocation location, String words, String delivery) {
-        handler.handle(new Incoming(
-                Messages.account(location.user()), location.place(), words, Manner.ADDRESSED, Optional.of(delivery)));
+        handler.handle(location.toIncoming(words, Manner.ADDRESSED, delivery));
     }
 
     private boolean isCurrentCard(Form form) {
@@ -163,7 +143,9 @@ final class Clicks {
         if (container == null || user == null || actions == null || actions.size() != 1) {
             return Optional.empty();
         }
-        if (payload.getTeam() == null || !isOurs(payload.getTeam().getId()) || !isOursIfSaid(user.getTeamId())) {
+        if (payload.getTeam() == null
+                || !self.mayBeOurs(payload.getTeam().getId())
+                || !isOursIfSaid(user.getTeamId())) {
             return Optional.empty();
         }
         var action = actions.getFirst();
@@ -172,18 +154,14 @@ final class Clicks {
         var delivery = "click/" + text(payload.getTriggerId()) + "/" + text(action.getActionTs());
         return ButtonId.of(text(action.getActionId())).flatMap(button -> {
             var form = new Form(button.word(), text(action.getValue()), text(container.getChannelId()), card, root);
-            return SlackLocations.thread(form.channel(), root, text(user.getId()))
+            return SlackLocation.thread(form.channel(), root, text(user.getId()))
                     .map(location -> new Click(button, form, location, text(payload.getTriggerId()), delivery));
         });
     }
 
-    private boolean isOurs(@Nullable String team) {
-        return self.mayBeOurs(team);
-    }
-
     /// Slack names the team of the user in most payloads, not in all.
     private boolean isOursIfSaid(@Nullable String team) {
-        return team == null || isOurs(team);
+        return team == null || self.mayBeOurs(team);
     }
 
     private static String text(@Nullable String value) {

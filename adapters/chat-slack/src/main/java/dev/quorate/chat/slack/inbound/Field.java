@@ -1,6 +1,5 @@
 package dev.quorate.chat.slack.inbound;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -13,23 +12,19 @@ final class Field {
     /// Parses the text. Empty if it is not a JSON object.
     static Optional<JsonObject> object(String text) {
         try {
-            return object(JsonParser.parseString(text));
+            return JsonParser.parseString(text) instanceof JsonObject object ? Optional.of(object) : Optional.empty();
         } catch (JsonParseException | StackOverflowError _) {
             return Optional.empty();
         }
     }
 
     static Optional<JsonObject> object(JsonObject in, String name) {
-        return in.has(name) ? object(in.get(name)) : Optional.empty();
+        return in.get(name) instanceof JsonObject object ? Optional.of(object) : Optional.empty();
     }
 
     /// Returns the field's text, or an empty string if there is none.
     static String text(JsonObject in, String name) {
         var value = in.get(name);
         return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
-    }
-
-    private static Optional<JsonObject> object(JsonElement element) {
-        return element.isJsonObject() ? Optional.of(element.getAsJsonObject()) : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.chat.slack.inbound;
 
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewState;
+import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import java.util.Optional;
@@ -27,7 +28,7 @@ record Form(String action, String digest, String channel, String card, String ro
 
     /// Returns the form's input as a command of the grammar.
     String words(View view) {
-        return ButtonId.sentence(action, digest, filled(view, ModalForms.CLUSTER), filled(view, ModalForms.REASON));
+        return ButtonId.sentence(action, digest, filled(view, Modals.CLUSTER), filled(view, Modals.REASON));
     }
 
     private static String filled(View view, String block) {

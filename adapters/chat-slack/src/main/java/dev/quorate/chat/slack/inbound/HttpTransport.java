@@ -34,8 +34,6 @@ final class HttpTransport implements Transport {
     private final Requests requests;
     private final Server server = new Server(threads());
     private final ServerConnector connector;
-    private final Thread introduction = Thread.ofVirtual().name("slack-http").unstarted(this::introduce);
-    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
 
     HttpTransport(
             InetSocketAddress listen,
@@ -46,7 +44,7 @@ final class HttpTransport implements Transport {
             Duration connection) {
         this.api = api;
         this.intakes = intakes;
-        this.retry = new Retry("Slack", clock, now -> reach = now);
+        this.retry = new Retry("Slack", clock);
         this.requests = new Requests(signature);
         this.connector = connector(connection);
         connector.setHost(listen.getHostString());
@@ -74,17 +72,13 @@ final class HttpTransport implements Transport {
         } catch (Exception e) {
             throw new IllegalStateException("cannot listen for Slack: " + e.getMessage(), e);
         }
-        introduction.start();
+        retry.start("slack-http", this::introduce);
     }
 
     /// Fetches the bot's identity as soon as Slack answers. Until then, requests are answered with a call to retry.
-    private void introduce() {
-        try {
-            requests.open(intakes.apply(retry.untilAllowed(api::self)));
-            reach = new ConnectionState.Ready("listening for Slack on port " + port());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+    private void introduce() throws InterruptedException {
+        requests.open(intakes.apply(retry.untilAllowed(api::self)));
+        retry.report(new ConnectionState.Ready("listening for Slack on port " + port()));
     }
 
     int port() {
@@ -93,12 +87,12 @@ final class HttpTransport implements Transport {
 
     @Override
     public ConnectionState reach() {
-        return reach;
+        return retry.state();
     }
 
     @Override
     public void close() {
-        introduction.interrupt();
+        retry.stop(Duration.ZERO);
         try {
             server.stop();
         } catch (Exception e) {

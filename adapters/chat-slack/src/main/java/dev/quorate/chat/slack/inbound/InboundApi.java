@@ -4,6 +4,7 @@ import com.slack.api.Slack;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.view.View;
+import dev.quorate.chat.slack.api.SlackCall;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.core.delivery.Result;
 import java.io.IOException;
@@ -30,15 +31,12 @@ final class InboundApi implements FormOpener {
         this.appToken = appToken;
     }
 
-    private interface Call<R> {
-        R made() throws IOException, SlackApiException;
-    }
-
     Result<BotIdentity> self() {
         return asked(
                 "auth.test",
                 "bot-token-file",
-                () -> slack.methods(botToken).authTest(request -> request),
+                botToken,
+                methods -> methods.authTest(request -> request),
                 answer -> new BotIdentity(
                         Objects.requireNonNull(answer.getUserId()),
                         Objects.requireNonNull(answer.getTeamId()),
@@ -49,7 +47,8 @@ final class InboundApi implements FormOpener {
         return asked(
                 "apps.connections.open",
                 "app-token-file",
-                () -> slack.methods(appToken.orElseThrow()).appsConnectionsOpen(request -> request),
+                appToken.orElseThrow(),
+                methods -> methods.appsConnectionsOpen(request -> request),
                 answer -> Objects.requireNonNull(answer.getUrl()));
     }
 
@@ -68,10 +67,10 @@ final class InboundApi implements FormOpener {
         }
     }
 
-    private static <R extends SlackApiTextResponse, T> Result<T> asked(
-            String method, String tokenFile, Call<R> call, Function<R, T> value) {
+    private <R extends SlackApiTextResponse, T> Result<T> asked(
+            String method, String tokenFile, String token, SlackCall<R> call, Function<R, T> value) {
         try {
-            var answer = call.made();
+            var answer = call.sendWith(slack.methods(token));
             return answer.isOk()
                     ? new Result.Done<>(value.apply(answer))
                     : refused(method, tokenFile, String.valueOf(answer.getError()));

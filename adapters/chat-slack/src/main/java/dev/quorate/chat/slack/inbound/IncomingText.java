@@ -23,7 +23,9 @@ final class IncomingText {
             at = close + 1;
         }
         text.append(slackText, at, slackText.length());
-        return TypedText.unquoted(TypedText.plain(unescaped(text.toString())).strip());
+        var unescaped =
+                text.toString().replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        return TypedText.unquoted(TypedText.plain(unescaped).strip());
     }
 
     /// Returns what the person typed for `<@U1|name>`, `<#C1|name>`, `<!here>` or `<http://x|x>`.
@@ -40,9 +42,5 @@ final class IncomingText {
             return name.startsWith(sign) ? name : sign + name;
         }
         return label.isEmpty() ? target : label;
-    }
-
-    private static String unescaped(String text) {
-        return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
     }
 }

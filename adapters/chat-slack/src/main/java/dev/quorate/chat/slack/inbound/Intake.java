@@ -7,6 +7,7 @@ import com.slack.api.bolt.AppConfig;
 import com.slack.api.bolt.request.RequestHeaders;
 import com.slack.api.bolt.response.Response;
 import com.slack.api.bolt.util.SlackRequestParser;
+import dev.quorate.core.network.FormData;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,10 +42,10 @@ final class Intake {
             payload.ifPresent(surfaces);
             return payload.isPresent() && isKnown(payload.get()) ? run(body, headers, false) : Response.ok();
         }
-        var payload = FormBody.field(body, "payload").flatMap(Field::object);
+        var payload = FormData.findField(body, "payload").flatMap(Field::object);
         payload.ifPresent(surfaces);
         return payload.filter(Intake::isKnown).isPresent()
-                        || FormBody.field(body, "command").isPresent()
+                        || FormData.findField(body, "command").isPresent()
                 ? run(body, headers, false)
                 : Response.ok();
     }

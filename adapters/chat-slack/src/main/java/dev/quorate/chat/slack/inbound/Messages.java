@@ -3,45 +3,28 @@ package dev.quorate.chat.slack.inbound;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.core.delivery.MessageIndex;
-import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
-import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Sorts Slack's events. What a person says to the bot goes to the handler. Everything else is ignored, edits of
-/// messages included.
-final class Messages {
+/// messages included. `changes` receives the ids of changed accounts, so that they are looked up again.
+record Messages(
+        BotIdentity self,
+        MessageIndex messageIndex,
+        MessageHandler handler,
+        Outsiders outsiders,
+        Consumer<String> changes) {
     /// The subtypes of messages that people write. All others come from Slack itself or from a program.
     private static final Set<String> WRITTEN = Set.of("", "file_share", "thread_broadcast", "me_message");
-
-    private final BotIdentity self;
-    private final MessageIndex messageIndex;
-    private final MessageHandler handler;
-    private final Outsiders outsiders;
-    private final Changes changes;
-
-    /// Is notified of changed accounts, so that they are looked up again.
-    interface Changes {
-        void changed(String user);
-    }
-
-    Messages(
-            BotIdentity self, MessageIndex messageIndex, MessageHandler handler, Outsiders outsiders, Changes changes) {
-        this.self = self;
-        this.messageIndex = messageIndex;
-        this.handler = handler;
-        this.outsiders = outsiders;
-        this.changes = changes;
-    }
 
     void event(JsonObject payload) {
         var event = Field.object(payload, "event").orElseGet(JsonObject::new);
         switch (Field.text(event, "type")) {
             case "app_mention", "message" -> message(payload, event);
-            case "user_change" ->
-                Field.object(event, "user").ifPresent(user -> changes.changed(Field.text(user, "id")));
+            case "user_change" -> Field.object(event, "user").ifPresent(user -> changes.accept(Field.text(user, "id")));
             default -> {}
         }
     }
@@ -62,11 +45,7 @@ final class Messages {
 
     private void handle(JsonObject event, SlackLocation location, Manner manner, String delivery) {
         var text = IncomingText.typed(Field.text(event, "text"), self.user());
-        handler.handle(new Incoming(account(location.user()), location.place(), text, manner, Optional.of(delivery)));
-    }
-
-    static People.Account account(String user) {
-        return new People.Account(SlackLocation.CHAT, user);
+        handler.handle(location.toIncoming(text, manner, delivery));
     }
 
     /// Checks that the event is a new message written by a person.
@@ -115,7 +94,7 @@ final class Messages {
         var root = Field.text(event, "thread_ts");
         var ts = Field.text(event, "ts");
         return root.isEmpty() || root.equals(ts)
-                ? SlackLocations.top(Field.text(event, "channel"), ts, Field.text(event, "user"))
-                : SlackLocations.thread(Field.text(event, "channel"), root, Field.text(event, "user"));
+                ? SlackLocation.top(Field.text(event, "channel"), ts, Field.text(event, "user"))
+                : SlackLocation.thread(Field.text(event, "channel"), root, Field.text(event, "user"));
     }
 }

@@ -6,11 +6,8 @@ import java.util.Optional;
 /// Supplies the forms that open on a click. The inbound side adds their purpose and their button's location (callback
 /// id and private metadata); the implementation decides the rest.
 ///
-/// Input is read by the ids of the input blocks: `REASON`, and `CLUSTER` if the cluster's name must be typed.
+/// Input is read by the ids of the input blocks: `REASON` and `CLUSTER` of `Modals`.
 public interface ModalForms {
-    String REASON = "reason";
-    String CLUSTER = "cluster";
-
     /// Returns the form that asks why the plan with this digest is denied.
     View denial(String digest);
 

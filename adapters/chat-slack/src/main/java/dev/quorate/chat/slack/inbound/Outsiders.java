@@ -6,21 +6,12 @@ import java.time.Duration;
 
 /// Tells a user why a mention was ignored: the account is from another workspace, or the channel is shared. Does not
 /// reply every time, because people of other organizations could keep the bot busy that way.
-final class Outsiders {
+record Outsiders(ClickReplies replies, Clock clock, Deduplicator deduplicator) {
     private static final Duration BETWEEN = Duration.ofMinutes(15);
     private static final String FOREIGN = "I did nothing. This Slack account belongs to another workspace. Let a full"
             + " member of this workspace ask.";
     private static final String SHARED = "I did nothing. This channel is shared with another organization, or about to"
             + " be. Ask in a channel of this workspace alone, which my configuration names under `rooms`.";
-
-    private final ClickReplies replies;
-    private final Clock clock;
-    private final Deduplicator deduplicator = new Deduplicator();
-
-    Outsiders(ClickReplies replies, Clock clock) {
-        this.replies = replies;
-        this.clock = clock;
-    }
 
     void reject(SlackLocation location, boolean isInternalUser) {
         var now = clock.now().getEpochSecond() / BETWEEN.toSeconds();

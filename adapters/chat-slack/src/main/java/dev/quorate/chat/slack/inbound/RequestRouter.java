@@ -11,34 +11,21 @@ import com.slack.api.bolt.request.builtin.SlashCommandRequest;
 import com.slack.api.bolt.request.builtin.UrlVerificationRequest;
 import com.slack.api.bolt.request.builtin.ViewSubmissionRequest;
 import com.slack.api.bolt.response.Response;
-import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.chat.slack.api.SlackLocation;
+import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The only middleware of our Bolt App; it answers every kind of request. It replaces Bolt's own, which ask Slack for
 /// the bot's identity before each delivery and check signatures in a way that we do not rely on.
-final class RequestRouter implements Middleware {
+///
+/// - `isAbsent`: whether the bot is missing from a channel; returns within two seconds
+record RequestRouter(
+        BotIdentity self, MessageHandler handler, Messages messages, Clicks clicks, Predicate<String> isAbsent)
+        implements Middleware {
     private static final String WHY =
-            "{\"response_action\":\"errors\",\"errors\":{\"" + ModalForms.REASON + "\":\"Say why.\"}}";
-
-    private final BotIdentity self;
-    private final MessageHandler handler;
-    private final Messages messages;
-    private final Clicks clicks;
-    private final Predicate<String> isAbsent;
-
-    /// - `isAbsent`: whether the bot is missing from a channel; returns within two seconds
-    RequestRouter(
-            BotIdentity self, MessageHandler handler, Messages messages, Clicks clicks, Predicate<String> isAbsent) {
-        this.isAbsent = isAbsent;
-        this.self = self;
-        this.handler = handler;
-        this.messages = messages;
-        this.clicks = clicks;
-    }
+            "{\"response_action\":\"errors\",\"errors\":{\"" + Modals.REASON + "\":\"Say why.\"}}";
 
     /// Returns the acknowledgment, after the input is stored durably.
     @Override
@@ -98,12 +85,8 @@ final class RequestRouter implements Middleware {
         var trigger = Objects.requireNonNullElse(command.getTriggerId(), "");
         var user = Objects.requireNonNullElse(command.getUserId(), "");
         var text = IncomingText.typed(Objects.requireNonNullElse(command.getText(), ""), self.user());
-        SlackLocations.command(channel, trigger, user)
-                .ifPresent(location -> handler.handle(new Incoming(
-                        Messages.account(user),
-                        location.place(),
-                        text.isEmpty() ? "help" : text,
-                        location.isDirect() ? Manner.PRIVATE : Manner.ADDRESSED,
-                        Optional.of("cmd/" + trigger))));
+        SlackLocation.command(channel, trigger, user)
+                .ifPresent(location ->
+                        handler.handle(location.toCommand(text.isEmpty() ? "help" : text, "cmd/" + trigger)));
     }
 }

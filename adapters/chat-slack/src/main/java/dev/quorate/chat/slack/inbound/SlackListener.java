@@ -50,8 +50,13 @@ public record SlackListener(
                 new RequestRouter(
                         self,
                         handler,
-                        new Messages(self, messageIndex, handler, new Outsiders(replies, clock), changed::accept),
-                        new Clicks(self, messageIndex, handler, modals, formOpener, replies, clock),
+                        new Messages(
+                                self,
+                                messageIndex,
+                                handler,
+                                new Outsiders(replies, clock, new Deduplicator()),
+                                changed),
+                        new Clicks(self, messageIndex, handler, modals, formOpener, replies, clock, new Deduplicator()),
                         isAbsent),
                 payload -> surfaces.accept(self, payload));
     }

@@ -18,7 +18,6 @@ final class SocketTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
     private static final Duration FOR_HELLO = Duration.ofSeconds(10);
     private static final Duration FOR_WORK = Duration.ofSeconds(3);
-    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
     private static final int CONCURRENCY = 16;
 
     private final Network network;
@@ -26,72 +25,57 @@ final class SocketTransport implements Transport {
     private final Function<BotIdentity, Intake> intakes;
     private final Clock clock;
     private final Retry retry;
-    private final Thread supervisor = Thread.ofVirtual().name("slack-socket").unstarted(this::supervise);
-    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
     private volatile Optional<Session> current = Optional.empty();
-    private volatile boolean closed;
 
     SocketTransport(Network network, InboundApi api, Function<BotIdentity, Intake> intakes, Clock clock) {
         this.network = network;
         this.api = api;
         this.intakes = intakes;
         this.clock = clock;
-        this.retry = new Retry("Slack", clock, now -> reach = now);
+        this.retry = new Retry("Slack", clock);
     }
 
     @Override
     public void start() {
-        supervisor.start();
+        retry.start("slack-socket", this::keepUp);
     }
 
     /// A socket that Slack wants replaced may close before its replacement is open.
     @Override
     public ConnectionState reach() {
-        return reach instanceof ConnectionState.Ready
+        var state = retry.state();
+        return state instanceof ConnectionState.Ready
                         && current.filter(Session::isOpen).isEmpty()
                 ? new ConnectionState.Connecting("the socket was lost")
-                : reach;
+                : state;
     }
 
-    /// Sets `closed` as well as interrupting, because the SDK can swallow the interrupt.
     @Override
     public void close() {
-        closed = true;
-        supervisor.interrupt();
-        try {
-            supervisor.join(FOR_HELLO);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        retry.stop(FOR_HELLO);
         replaceBy(Optional.empty());
     }
 
-    private void supervise() {
-        try {
-            keepUp(intakes.apply(retry.untilAllowed(api::self)));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void keepUp(Intake intake) throws InterruptedException {
+    private void keepUp() throws InterruptedException {
+        var intake = intakes.apply(retry.untilAllowed(api::self));
         var tries = 0;
-        while (!closed) {
+        while (!retry.isStopped()) {
             retry.pause(tries);
             var address = retry.untilAllowed(api::socketAddress);
-            if (closed) {
+            if (retry.isStopped()) {
                 return;
             }
             var since = clock.elapsed();
             var greeted = connected(address, intake);
             if (greeted.isPresent()) {
                 replaceBy(greeted);
-                reach = new ConnectionState.Ready("connected by Socket Mode");
+                retry.report(new ConnectionState.Ready("connected by Socket Mode"));
                 LOG.info("Slack: connected by Socket Mode");
                 await(greeted.get());
             }
-            var lived = clock.elapsed().minus(since);
-            tries = greeted.isPresent() && lived.compareTo(SHORT_LIFE) >= 0 ? 0 : tries + 1;
+            tries = greeted.isPresent()
+                    ? Retry.countTries(tries, clock.elapsed().minus(since))
+                    : tries + 1;
         }
     }
 
@@ -100,7 +84,7 @@ final class SocketTransport implements Transport {
         if (session.isRefreshed()) {
             LOG.info("Slack asks for a new socket");
         } else {
-            reach = new ConnectionState.Connecting("the socket was lost");
+            retry.report(new ConnectionState.Connecting("the socket was lost"));
             replaceBy(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
@@ -117,7 +101,7 @@ final class SocketTransport implements Transport {
             LOG.warn("Slack handed out an address that is none");
         }
         if (current.isEmpty()) {
-            reach = new ConnectionState.Connecting("the socket did not open");
+            retry.report(new ConnectionState.Connecting("the socket did not open"));
         }
         return Optional.empty();
     }

@@ -9,12 +9,13 @@ import dev.quorate.core.command.Offer;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -36,7 +37,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
             return;
         }
         api.answerAt(channel, user, at(payload, "response_url"));
-        var location = SlackLocations.command(channel, at(payload, "trigger_id"), user);
+        var location = SlackLocation.command(channel, at(payload, "trigger_id"), user);
         switch (at(payload, "type")) {
             case "message_action" ->
                 location.ifPresent(here -> Thread.startVirtualThread(
@@ -59,7 +60,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
     private void open(SlackLocation location, String message) {
         var room = location.place().room();
         var members = menus.candidates().apply(Phrase.Kind.MEMBER, room);
-        var known = !menus.overview().apply(Messages.account(location.user())).isEmpty();
+        var known = !overview(location.user()).isEmpty();
         if (!known
                 || members.isEmpty()
                 || !(api.open(
@@ -75,7 +76,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
         }
     }
 
-    /// Returns the asks that take a member and require no field that the form lacks.
+    /// Returns the requests for a plan that take a member and require no field that the form lacks.
     private List<Offer> asks() {
         return menus.offers().stream()
                 .filter(offer -> offer.asks()
@@ -88,7 +89,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
 
     private void submitted(JsonObject payload, String user) {
         if (at(payload, "view.callback_id").equals(Views.ASK)) {
-            SlackLocations.command(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
+            SlackLocation.command(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
                     .ifPresent(location -> handle(
                             location,
                             filled(payload, "command") + " " + filled(payload, "member") + " on "
@@ -102,16 +103,15 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
     }
 
     private void handle(SlackLocation location, String words) {
-        handler.handle(new Incoming(
-                Messages.account(location.user()),
-                location.place(),
-                words,
-                location.isDirect() ? Incoming.Manner.PRIVATE : Incoming.Manner.ADDRESSED,
-                Optional.of("cmd/" + location.at())));
+        handler.handle(location.toCommand(words, "cmd/" + location.at()));
+    }
+
+    private Map<String, List<Card>> overview(String user) {
+        return menus.overview().apply(new People.Account(SlackLocation.CHAT, user));
     }
 
     private void home(String user) {
-        var result = api.publish(user, Views.home(menus.overview().apply(Messages.account(user)), clock.now()));
+        var result = api.publish(user, Views.home(overview(user), clock.now()));
         if (!(result instanceof Result.Done)) {
             LOG.warn("Slack did not take the Home tab: {}", result);
         }

@@ -66,7 +66,9 @@ final class DirectoryTest {
         assertThat(rooms)
                 .allSatisfy(room -> assertThat(directory.refusalFor(
                                 account(ALICE),
-                                SlackLocation.thread(room, TS, ALICE).place()))
+                                SlackLocation.thread(room, TS, ALICE)
+                                        .orElseThrow()
+                                        .place()))
                         .isEmpty());
         assertThat(slack.violations()).isEmpty();
     }
@@ -91,7 +93,7 @@ final class DirectoryTest {
 
         var doubt = directory.refusalFor(
                 account("U0FRESH01"),
-                SlackLocation.thread("C0FRESH01", TS, "U0FRESH01").place());
+                SlackLocation.thread("C0FRESH01", TS, "U0FRESH01").orElseThrow().place());
         slack.changeUser("U0FRESH01", user -> List.copyOf(user.keySet()).forEach(user::remove));
         slack.changeUser("U0FRESH01", user -> set(user, "id", "U0FRESH01", "team_id", FakeSlack.TEAM));
 
@@ -226,11 +228,13 @@ final class DirectoryTest {
 
     @Test
     void strangers_to_slack_are_in_doubt() {
-        var here = SlackLocation.thread(ROOM, TS, ALICE).place();
+        var here = SlackLocation.thread(ROOM, TS, ALICE).orElseThrow().place();
         assertThat(directory.refusalFor(account("U0NOBODY1"), here)).isPresent();
         assertThat(directory.refusalFor(
                         account(ALICE),
-                        SlackLocation.thread("C0NOWHERE", TS, ALICE).place()))
+                        SlackLocation.thread("C0NOWHERE", TS, ALICE)
+                                .orElseThrow()
+                                .place()))
                 .isPresent();
         assertThat(directory.refusalFor(new People.Account("unix", "alice"), here))
                 .isPresent();
@@ -240,7 +244,8 @@ final class DirectoryTest {
 
     private Optional<Refusal> doubt() {
         return directory.refusalFor(
-                account(ALICE), SlackLocation.thread(ROOM, TS, ALICE).place());
+                account(ALICE),
+                SlackLocation.thread(ROOM, TS, ALICE).orElseThrow().place());
     }
 
     private Directory fresh() {

@@ -54,21 +54,35 @@ final class SlackLocationTest {
 
     @Test
     void ids_that_are_not_slacks_get_into_no_place() {
-        assertThatThrownBy(() -> SlackLocation.top("C024BE91L", "1712345678.000100:U024BE7LJ", "U024BE7LH"))
+        assertThatThrownBy(() -> new SlackLocation(
+                        "C024BE91L", SlackLocation.Kind.TOP, "1712345678.000100:U024BE7LJ", "U024BE7LH"))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> SlackLocation.command("C024BE91L", "x".repeat(101), "U024BE7LH"))
+        assertThatThrownBy(
+                        () -> new SlackLocation("C024BE91L", SlackLocation.Kind.COMMAND, "x".repeat(101), "U024BE7LH"))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void answers_go_below_a_message_and_nowhere_in_particular_after_a_command() {
-        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH").root()).contains("1.2");
-        assertThat(SlackLocation.thread("C024BE91L", "1.2", "U024BE7LH").root()).contains("1.2");
-        assertThat(SlackLocation.command("C024BE91L", "1.2", "U024BE7LH").root())
+        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH")
+                        .orElseThrow()
+                        .root())
+                .contains("1.2");
+        assertThat(SlackLocation.thread("C024BE91L", "1.2", "U024BE7LH")
+                        .orElseThrow()
+                        .root())
+                .contains("1.2");
+        assertThat(SlackLocation.command("C024BE91L", "1.2", "U024BE7LH")
+                        .orElseThrow()
+                        .root())
                 .isEmpty();
-        assertThat(SlackLocation.top("D024BE91L", "1.2", "U024BE7LH").isDirect())
+        assertThat(SlackLocation.top("D024BE91L", "1.2", "U024BE7LH")
+                        .orElseThrow()
+                        .isDirect())
                 .isTrue();
-        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH").isDirect())
+        assertThat(SlackLocation.top("C024BE91L", "1.2", "U024BE7LH")
+                        .orElseThrow()
+                        .isDirect())
                 .isFalse();
     }
 }

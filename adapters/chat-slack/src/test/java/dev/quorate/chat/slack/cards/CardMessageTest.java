@@ -16,6 +16,7 @@ import dev.quorate.core.testing.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ final class CardMessageTest {
     Stream<DynamicTest> each_state_is_written_as_its_golden_file_says() {
         return cards().entrySet().stream()
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
-                    var message = CardMessage.of(card.getValue());
+                    var message = CardMessage.of(card.getValue(), Optional.empty());
                     RenderedJson.isWithinLimits(message);
                     RenderedJson.matches("card-" + card.getKey(), RenderedJson.of(message));
                 }));
@@ -76,7 +77,8 @@ final class CardMessageTest {
                 plan.focus(),
                 plan.remarks(),
                 plan.steps());
-        var text = CardMessage.of(Scenes.waiting(named, Scenes.ONE)).text();
+        var text = CardMessage.of(Scenes.waiting(named, Scenes.ONE), Optional.empty())
+                .text();
         assertThat(text.substring(0, 60)).contains("cccccc", "waiting for approval: replace");
     }
 
@@ -118,7 +120,7 @@ final class CardMessageTest {
     void every_step_of_a_plan_that_fits_is_on_the_card() {
         for (var plan : List.of(Scenes.replace(), Scenes.disaster())) {
             var card = Scenes.waiting(plan, Scenes.TWO);
-            var shown = read(CardMessage.of(card));
+            var shown = read(CardMessage.of(card, Optional.empty()));
             assertThat(CardMessage.showsAll(card)).isTrue();
             CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
         }
@@ -132,7 +134,7 @@ final class CardMessageTest {
     @Test
     void a_plan_that_does_not_fit_says_how_much_is_missing_and_is_approved_after_reading_only() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
-        var message = CardMessage.of(card);
+        var message = CardMessage.of(card, Optional.empty());
         RenderedJson.isWithinLimits(message);
         assertThat(actions(card)).startsWith("approve-after-reading").doesNotContain("approve");
         assertThat(read(message)).containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here");
@@ -142,7 +144,7 @@ final class CardMessageTest {
     void no_number_of_steps_breaks_a_limit_or_hides_one_in_silence() {
         for (var steps = 1; steps <= 120; steps += Sample.size(7, 1)) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
-            var message = CardMessage.of(card);
+            var message = CardMessage.of(card, Optional.empty());
             RenderedJson.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + " Remove the member");
             assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
@@ -155,7 +157,7 @@ final class CardMessageTest {
     }
 
     private static Message message(String name) {
-        return CardMessage.of(card(name));
+        return CardMessage.of(card(name), Optional.empty());
     }
 
     private static Card card(String name) {
@@ -187,7 +189,7 @@ final class CardMessageTest {
     }
 
     private static List<JsonObject> buttons(Card card) {
-        return RenderedJson.of(CardMessage.of(card)).getAsJsonArray("blocks").asList().stream()
+        return RenderedJson.of(CardMessage.of(card, Optional.empty())).getAsJsonArray("blocks").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(block -> block.get("type").getAsString().equals("actions"))
                 .flatMap(block -> block.getAsJsonArray("elements").asList().stream())

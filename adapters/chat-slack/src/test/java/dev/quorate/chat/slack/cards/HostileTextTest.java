@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Sample;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("simulations")
 final class HostileTextTest extends RenderingContract<Message> {
-    private static final BlockRendering RENDERING = new BlockRendering();
+    private static final BlockRendering RENDERING = new BlockRendering(Optional.empty());
     private static final int FORMS = Sample.size(100, 2_000);
 
     @Override
@@ -63,7 +64,7 @@ final class HostileTextTest extends RenderingContract<Message> {
 
     @Test
     void the_oracle_finds_what_is_alive() {
-        var message = RenderedJson.of(CardMessage.of(Scenes.waiting(Scenes.replace(), Scenes.ONE)));
+        var message = RenderedJson.of(CardMessage.of(Scenes.waiting(Scenes.replace(), Scenes.ONE), Optional.empty()));
         assertThat(Oracle.alive(message)).isEmpty();
         for (var live : List.of("<!here>", "@channel", "http://a.b", "\u202e", "\u200b", "\u001b[1m", "`x`")) {
             message.addProperty("text", live);
@@ -74,7 +75,8 @@ final class HostileTextTest extends RenderingContract<Message> {
     @Test
     void an_address_in_a_reason_stays_readable() {
         var card = Scenes.waiting(Scenes.replace("see http://wiki.example/etcd @here"), Scenes.ONE);
-        assertThat(CardMessage.of(card).text()).contains("see http[:]//wiki.example/etcd (at)here");
-        assertThat(CardMessageTest.read(CardMessage.of(card))).contains("see http://wiki.example/etcd @here");
+        assertThat(CardMessage.of(card, Optional.empty()).text()).contains("see http[:]//wiki.example/etcd (at)here");
+        assertThat(CardMessageTest.read(CardMessage.of(card, Optional.empty())))
+                .contains("see http://wiki.example/etcd @here");
     }
 }

@@ -17,12 +17,13 @@ import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests what the thread below a card shows.
 final class ThreadTest {
-    private static final BlockRendering RENDERING = new BlockRendering();
+    private static final BlockRendering RENDERING = new BlockRendering(Optional.empty());
     private static final String PLAN = "7f3a91c2";
 
     @Test

@@ -72,7 +72,9 @@ final class SocketTransportTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("replace member 10.0.1.2 because disk & <fan> died");
             assertThat(incoming.place())
-                    .isEqualTo(SlackLocation.top(ROOM, ts, alice.id()).place());
+                    .isEqualTo(SlackLocation.top(ROOM, ts, alice.id())
+                            .orElseThrow()
+                            .place());
             assertThat(incoming.account().toString()).isEqualTo("slack:" + alice.id());
             assertThat(incoming.manner()).isEqualTo(Manner.ADDRESSED);
             assertThat(incoming.delivery()).get().asString().startsWith("Ev");
@@ -96,7 +98,9 @@ final class SocketTransportTest {
                         org.assertj.core.groups.Tuple.tuple("health", Manner.ADDRESSED));
         assertThat(listener.heard())
                 .extracting(Incoming::place)
-                .containsOnly(SlackLocation.thread(ROOM, CARD, alice.id()).place());
+                .containsOnly(SlackLocation.thread(ROOM, CARD, alice.id())
+                        .orElseThrow()
+                        .place());
         assertNothingForbidden();
     }
 
@@ -181,7 +185,9 @@ final class SocketTransportTest {
         assertThat(listener.heard()).singleElement().satisfies(incoming -> {
             assertThat(incoming.text()).isEqualTo("approve " + DIGEST);
             assertThat(incoming.place())
-                    .isEqualTo(SlackLocation.thread(ROOM, CARD, alice.id()).place());
+                    .isEqualTo(SlackLocation.thread(ROOM, CARD, alice.id())
+                            .orElseThrow()
+                            .place());
         });
         assertThat(listener.asides()).contains("show " + DIGEST + " to " + alice.id());
         assertThat(listener.asides())
