@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Computes who votes and who is healthy before a change, at its worst moment, and after it. Members are identified by
 /// peer URL, because a member that is yet to be added has no id.
@@ -55,32 +56,24 @@ public record Arithmetic(List<Seat> seats) {
     public Arithmetic after(Change change) {
         return switch (change) {
             case Change.None _, Change.MoveLeader _ -> this;
-            case Change.Stop(var id) -> with(id, false);
+            case Change.Stop(var id) -> mapSeats(seat -> seat.id().equals(id) ? seat.withHealth(false) : seat);
             case Change.RemoveMember(var id) ->
                 new Arithmetic(
                         seats.stream().filter(seat -> !seat.id().equals(id)).toList());
             case Change.AddLearner(var url) -> plus(new Seat(MemberId.NOBODY, url, url.host(), false, false));
             case Change.AddVoter(var url) -> plus(new Seat(MemberId.NOBODY, url, url.host(), true, false));
-            case Change.Start(var url) ->
-                new Arithmetic(seats.stream()
-                        .map(seat -> seat.peerUrl().equals(url) ? seat.withHealth(true) : seat)
-                        .toList());
+            case Change.Start(var url) -> mapSeats(seat -> seat.peerUrl().equals(url) ? seat.withHealth(true) : seat);
             case Change.StandAlone(var url) ->
                 new Arithmetic(seats.stream()
                         .filter(seat -> seat.peerUrl().equals(url))
                         .map(seat -> seat.withHealth(true).asVoter())
                         .toList());
-            case Change.Promote(var url) ->
-                new Arithmetic(seats.stream()
-                        .map(seat -> seat.peerUrl().equals(url) ? seat.asVoter() : seat)
-                        .toList());
+            case Change.Promote(var url) -> mapSeats(seat -> seat.peerUrl().equals(url) ? seat.asVoter() : seat);
         };
     }
 
-    private Arithmetic with(MemberId id, boolean healthy) {
-        return new Arithmetic(seats.stream()
-                .map(seat -> seat.id().equals(id) ? seat.withHealth(healthy) : seat)
-                .toList());
+    private Arithmetic mapSeats(UnaryOperator<Seat> change) {
+        return new Arithmetic(seats.stream().map(change).toList());
     }
 
     private Arithmetic plus(Seat seat) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// A member that a defragmentation blocks, whoever has started it, or one that cannot be told from such a member. It
 /// answers no call of etcd's API, not even Status. It still serves its metrics, and it still votes.
 public record BlockedMember(Member member, boolean certain) {
-    /// Needs the members' metrics in the look. A voter that lives and is silent counts as blocked.
+    /// Needs the members' metrics in the observation. A voter that runs and does not answer counts as blocked.
     public static List<BlockedMember> in(ClusterState seen, ClusterHealth.Clear health) {
         return health.members().stream()
                 .flatMap(member -> of(seen, member)
@@ -59,18 +59,14 @@ public record BlockedMember(Member member, boolean certain) {
     }
 
     private static Optional<Boolean> flag(ClusterState seen, Url endpoint) {
-        return seen.exam()
-                .of(endpoint)
-                .flatMap(Vitals::latest)
-                .flatMap(sample -> sample.of(Metric.DEFRAGMENTING))
-                .map(value -> value > 0);
+        return seen.exam().findMetric(endpoint, Metric.DEFRAGMENTING).map(value -> value > 0);
     }
 
     /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
     /// its start.
     private static Optional<Boolean> hasPeers(ClusterState seen, Member member) {
-        return seen.exam().endpoints().values().stream()
-                .flatMap(vitals -> vitals.latest().stream())
+        return seen.exam()
+                .latestSamples()
                 .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
                 .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)
                 .reduce(Boolean::logicalOr);

@@ -18,7 +18,7 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
         public enum Kind {
             /// Somebody who has to trust the certificate does not.
             AUTHORITY,
-            /// Another look may find it in order.
+            /// Another observation may find it in order.
             PASSING,
             OTHER
         }

@@ -2,14 +2,14 @@ package dev.quorate.core.cluster;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/// The overall result of a look. Nothing is planned or run unless it is Clear.
+/// The overall result of an observation. Nothing is planned or run unless it is Clear.
 @SuppressWarnings("deprecation") // Each case is also a Picture, for runbooks that use that name.
 public sealed interface ClusterHealth permits Picture {
     /// A linearizable read shows one cluster id, one member list and one leader. `agreeing` holds the voters proven to
@@ -159,9 +159,7 @@ public sealed interface ClusterHealth permits Picture {
 
     static ClusterHealth of(ClusterState state) {
         var answered = state.answered();
-        var current = answered.stream()
-                .filter(view -> view.reading() instanceof EndpointView.Current)
-                .toList();
+        var current = state.servingEndpoints();
         var denied = state.endpoints().stream()
                 .filter(view ->
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED)
@@ -248,14 +246,13 @@ public sealed interface ClusterHealth permits Picture {
                                 : "no configured endpoint is at its address, so I did not ask it");
     }
 
-    /// Returns contradictions between endpoints. Two linearizable reads in one look may differ while a change is being
-    /// applied, so the caller confirms a conflict with a second look. Different cluster ids need no confirmation.
+    /// Returns contradictions between endpoints. Two linearizable reads in one observation may differ while a change
+    /// is being applied, so the caller confirms a conflict with a second observation. Different cluster ids need no
+    /// confirmation.
     private static List<String> conflicts(
             ClusterState state, List<EndpointView.Answered> answered, List<EndpointView.Answered> current) {
         var reasons = new ArrayList<String>();
-        Set<ClusterId> ids = new HashSet<>();
-        answered.forEach(view -> ids.add(view.status().clusterId()));
-        if (ids.size() > 1) {
+        if (answered.stream().map(view -> view.status().clusterId()).distinct().count() > 1) {
             answered.forEach(view -> reasons.add(
                     view.endpoint() + " belongs to cluster " + view.status().clusterId() + "."));
         }
@@ -279,12 +276,9 @@ public sealed interface ClusterHealth permits Picture {
     }
 
     private static String memberships(EndpointView.Current reading) {
-        return String.join(
-                ", ",
-                reading.members().stream()
-                        .map(member ->
-                                member.id() + (member.learner() ? " (learner)" : "") + " at " + member.peerUrls())
-                        .toList());
+        return reading.members().stream()
+                .map(member -> member.id() + (member.learner() ? " (learner)" : "") + " at " + member.peerUrls())
+                .collect(Collectors.joining(", "));
     }
 
     private static List<String> findings(ClusterState state) {

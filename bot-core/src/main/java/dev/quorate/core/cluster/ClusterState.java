@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One look at one cluster: each endpoint, each host, and the snapshots on the bot's disk. All views were taken
-/// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
-/// they were requested. `before` is how far the data went in an earlier look, `lineage` what else is known of its past.
-/// `aside` holds the data that lies set aside, if it was read, and `exam` what was read to find causes.
+/// One observation of one cluster: each endpoint, each host, and the snapshots on the bot's disk. All views were
+/// taken in parallel and carry their own evidence. `at` is when the observation began. `hashes` holds the members'
+/// data hashes, if they were requested. `before` is how far the data went in an earlier observation, `lineage` what
+/// else is known of its past. `aside` holds the data that lies set aside, if it was read, and `exam` what was read
+/// to find causes.
 public record ClusterState(
         ClusterName name,
         Instant at,
@@ -99,7 +100,7 @@ public record ClusterState(
         return Optional.empty();
     }
 
-    /// Returns every host that was visited or that answers at an endpoint.
+    /// Returns every host that was observed or that answers at an endpoint.
     public List<Address> addresses() {
         return Stream.concat(
                         hosts.stream().map(HostView::address),
@@ -145,6 +146,31 @@ public record ClusterState(
         return Collections.unmodifiableList(found);
     }
 
+    /// Returns the endpoints that have read through a quorum.
+    List<EndpointView.Answered> servingEndpoints() {
+        return answered().stream().filter(EndpointView.Answered::isServing).toList();
+    }
+
+    /// Returns the first endpoint on this host that answers.
+    public Optional<EndpointView.Answered> findAnswerAt(Address host) {
+        return answered().stream()
+                .filter(view -> view.endpoint().address().equals(host))
+                .findFirst();
+    }
+
+    public boolean isServingAt(Address host) {
+        return servingEndpoints().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host));
+    }
+
+    /// Whether an endpoint on this host neither answers nor refuses the connection.
+    public boolean mayListenAt(Address host) {
+        return endpoints.stream()
+                .anyMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && silent.kind() != EndpointView.Silence.REFUSED);
+    }
+
     /// Returns the member list. Without a quorum it is the last one that is known, and may be stale or empty.
     public List<Member> lastMemberList() {
         return Membership.of(this).members();
@@ -166,8 +192,8 @@ public record ClusterState(
     /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
     /// may have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
     public Optional<Version> clusterVersion() {
-        var reported = exam.endpoints().values().stream()
-                .flatMap(vitals -> vitals.latest().flatMap(sample -> sample.of(Metric.CLUSTER_VERSION)).stream())
+        var reported = exam.latestSamples()
+                .flatMap(sample -> sample.of(Metric.CLUSTER_VERSION).stream())
                 .map(minor -> new Version(3, minor.intValue(), 0));
         var stored = hosts.stream()
                 .filter(host -> !isRetired(host.address()))
@@ -182,9 +208,7 @@ public record ClusterState(
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer
     /// members could not elect a leader.
     public boolean mayBeElecting() {
-        var answered = answered();
-        return 2 * answered.size() > endpoints.size()
-                && answered.stream().noneMatch(view -> view.reading() instanceof EndpointView.Current);
+        return 2 * answered().size() > endpoints.size() && servingEndpoints().isEmpty();
     }
 
     /// The endpoint that answers as this member, if any does.

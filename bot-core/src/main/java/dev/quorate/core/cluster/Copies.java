@@ -95,8 +95,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// The time of a host's view is when it was complete; that of an endpoint's is when the question was sent.
     private boolean isClusterReadAfter(Address host) {
         var read = seen.host(host).orElseThrow().evidence().at();
-        return seen.answered().stream()
-                .filter(view -> view.reading() instanceof EndpointView.Current)
+        return seen.servingEndpoints().stream()
                 .anyMatch(view -> !view.evidence().at().isBefore(read));
     }
 
@@ -143,7 +142,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                         .isPresent();
     }
 
-    /// What to ask about a host with data that the cluster lacks.
+    /// Returns the command to advise for a host with data that the cluster lacks.
     public BotCommand remedy(Address host) {
         return hasBegunBeside(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
     }
@@ -155,7 +154,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 : Remedy.ask("A recovery brings its data back.", remedy(host));
     }
 
-    /// Returns an earlier sighting of this cluster if its revision was higher, or its id a later one.
+    /// Returns an earlier observation of this cluster if its revision was higher, or its id a later one.
     public Optional<Sighting> lost() {
         return seen.before().filter(then -> !then.at().isAfter(seen.at())).filter(new OtherId(seen, cluster)::hasLost);
     }
@@ -274,7 +273,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private String ownExtent(Optional<DataDirectory> other) {
         var byRevision =
                 cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();
-        var hold = cluster.healthyVoters().size() == 1 ? " holds " : " hold ";
+        var hold = Amounts.plural(cluster.healthyVoters().size(), " holds ", " hold ");
         return !byRevision
                 ? hold + "log index " + committed()
                 : hold + "revision " + cluster.revision()

@@ -41,9 +41,7 @@ public record Copy(
 
     /// The endpoint may know the host by another name.
     private static Optional<EndpointView.Answered> answerFrom(Address host, ClusterState seen) {
-        return seen.answered().stream()
-                .filter(view -> view.endpoint().address().equals(host))
-                .findFirst()
+        return seen.findAnswerAt(host)
                 .or(() -> seen.facts(host)
                         .flatMap(HostView.Facts::data)
                         .flatMap(HostView.DataDirectory::wal)

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Whether the healthy voters hold the same data, as far as one look shows. Lag is not a difference.
+/// Whether the healthy voters hold the same data, as far as one observation shows. Lag is not a difference.
 public sealed interface DataComparison {
     /// No difference was seen. If hashes were not compared, `unhashed` says why.
     record Equal(int members, long revision, Optional<String> unhashed) implements DataComparison {
@@ -61,7 +61,7 @@ public sealed interface DataComparison {
             var odd = odd();
             var who = odd.isEmpty()
                     ? "the voters hold different data and no majority agrees"
-                    : where(odd) + (odd.size() == 1 ? " holds" : " hold") + " different data from the majority";
+                    : where(odd) + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority";
             return who + ": " + groups.stream().map(Group::words).collect(Collectors.joining("; "))
                     + furthest().map(most -> "; " + most.where() + " has more").orElse("");
         }
@@ -97,7 +97,7 @@ public sealed interface DataComparison {
         }
     }
 
-    /// This look cannot tell; a later one may. `why` is a clause for people.
+    /// This observation cannot tell; a later one may. `why` is a clause for people.
     record Open(String why) implements DataComparison {}
 
     /// Members with the same data. `hash` is of everything up to `revision`, and empty where only revisions were

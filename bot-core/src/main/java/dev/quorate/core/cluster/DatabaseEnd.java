@@ -124,7 +124,7 @@ public record DatabaseEnd(
     }
 
     private DatabaseEnd edited(Consumer<Draft> edit) {
-        var copy = new Draft(this);
+        var copy = new Draft();
         edit.accept(copy);
         return new DatabaseEnd(
                 revision,
@@ -141,27 +141,15 @@ public record DatabaseEnd(
                 copy.members);
     }
 
-    private static final class Draft {
-        Shared shared;
-        Set<MemberId> learners;
-        List<Alarm> alarms;
-        boolean growing;
-        Optional<LogEntry> lastWrite;
-        long bytes;
-        Optional<Version> clusterVersion;
-        boolean reproducible;
-        List<StoredMembers.One> members;
-
-        Draft(DatabaseEnd from) {
-            shared = from.shared;
-            learners = from.learners;
-            alarms = from.alarms;
-            growing = from.growing;
-            lastWrite = from.lastWrite;
-            bytes = from.bytes;
-            clusterVersion = from.clusterVersion;
-            reproducible = from.reproducible;
-            members = from.members;
-        }
+    private final class Draft {
+        Shared shared = DatabaseEnd.this.shared;
+        Set<MemberId> learners = DatabaseEnd.this.learners;
+        List<Alarm> alarms = DatabaseEnd.this.alarms;
+        boolean growing = DatabaseEnd.this.growing;
+        Optional<LogEntry> lastWrite = DatabaseEnd.this.lastWrite;
+        long bytes = DatabaseEnd.this.bytes;
+        Optional<Version> clusterVersion = DatabaseEnd.this.clusterVersion;
+        boolean reproducible = DatabaseEnd.this.reproducible;
+        List<StoredMembers.One> members = DatabaseEnd.this.members;
     }
 }

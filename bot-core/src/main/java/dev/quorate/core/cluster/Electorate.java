@@ -160,7 +160,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                 + " has the restored data."));
     }
 
-    /// A member that forgot gives its vote to anybody. That matters if it and the hosts out of sight may have been the
+    /// A member that forgot gives its vote to anybody. That matters if it and the unobserved hosts may have been the
     /// majority that acknowledged a write.
     private Optional<StartVerdict> unreadVoter(List<Voter> read) {
         var unread = hosts().filter(
@@ -199,7 +199,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     /// Members that began empty may have written more since than this host ever had.
     private Optional<StartVerdict> bornLater(Voter own, List<Voter> voting) {
-        var written = data(own.host()).flatMap(DataDirectory::times).map(DataTimes::written);
+
         var others = voting.stream()
                 .filter(voter -> !voter.equals(own) && hasOurLog(voter.host()))
                 .toList();
@@ -209,12 +209,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         || others.stream()
                                 .anyMatch(other -> !other.copy().isEmpty()
                                         && (!other.forgot() || other.copy().isAheadOf(own.copy()))))
-                && others.stream()
-                        .allMatch(other -> data(other.host())
-                                .flatMap(DataDirectory::times)
-                                .flatMap(DataTimes::born)
-                                .flatMap(born -> written.filter(born::isAfter))
-                                .isPresent());
+                && others.stream().allMatch(other -> wasCreatedAfterLastWrite(other, own));
         // A recovery compares a member that starts after a majority with that majority, once it serves.
         var startsLast = start.kind() != StartRequest.Kind.REJOIN && isMajority(others.size());
         return isOlder && !startsLast
@@ -228,21 +223,25 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     /// A member that joined after the other's last write would not be behind it. So this one began empty, and the
     /// other would overwrite the writes that it took since. A recovery keeps them, and says so.
     private Optional<StartVerdict> ofSecondHistory(Voter own, Voter furthest) {
-        var written = data(furthest.host()).flatMap(DataDirectory::times).map(DataTimes::written);
-        return data(own.host())
-                .flatMap(DataDirectory::times)
-                .flatMap(DataTimes::born)
-                .flatMap(born -> written.filter(born::isAfter))
-                .filter(_ ->
-                        start.kind() == StartRequest.Kind.REJOIN && own.copy().lacksCommittedOf(furthest.copy()))
-                .flatMap(_ -> recoverFrom(
-                        furthest.host(),
-                        own.host(),
-                        "The data on " + own.host() + " was created after the last write on " + furthest.host()
-                                + ", and has less. It may hold writes of another history."));
+        if (start.kind() != StartRequest.Kind.REJOIN
+                || !wasCreatedAfterLastWrite(own, furthest)
+                || !own.copy().lacksCommittedOf(furthest.copy())) {
+            return Optional.empty();
+        }
+        return recoverFrom(
+                furthest.host(),
+                own.host(),
+                "The data on " + own.host() + " was created after the last write on " + furthest.host()
+                        + ", and has less. It may hold writes of another history.");
     }
 
-    /// The card of a recovery names what the bot has seen.
+    private boolean wasCreatedAfterLastWrite(Voter newer, Voter older) {
+        var written = data(older.host()).flatMap(DataDirectory::times).map(DataTimes::written);
+        var born = data(newer.host()).flatMap(DataDirectory::times).flatMap(DataTimes::born);
+        return born.flatMap(at -> written.filter(at::isAfter)).isPresent();
+    }
+
+    /// Applies only to a rejoin, because the card of a recovery already shows the revision that the bot has seen.
     private Optional<StartVerdict> seenFurther(List<Voter> voting) {
         return seen.before()
                 .filter(then -> start.kind() == StartRequest.Kind.REJOIN
@@ -257,9 +256,9 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                 "Bring back the member with the newest data first. `diagnose` shows what each has.")));
     }
 
-    /// A host out of sight may run an empty member. That matters while no visible voter has the furthest data.
+    /// An unobserved host may run an empty member. That matters while no visible voter has the furthest data.
     private Optional<StartVerdict> hiddenVoters(Voter own, List<Voter> all, List<Voter> voting) {
-        var hidden = hosts().filter(host -> seen.facts(host).isEmpty() && mayListen(host))
+        var hidden = hosts().filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
                 .toList();
         if (start.kind() != StartRequest.Kind.REJOIN
                 || hidden.isEmpty()
@@ -285,14 +284,6 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                         "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`."))));
     }
 
-    /// Whether the host's endpoint neither answers nor refuses the connection.
-    private boolean mayListen(Address host) {
-        return seen.endpoints().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host)
-                        && view instanceof EndpointView.Silent silent
-                        && silent.kind() != EndpointView.Silence.REFUSED);
-    }
-
     private Optional<Voter> voter(Address host) {
         var copy = Copy.on(host, seen).filter(this::isOurs);
         if (copy.isEmpty()) {
@@ -304,8 +295,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         .filter(data -> hasBegunAnew(data)
                                 || data.times().filter(DataTimes::isOfACopy).isPresent())
                         .isPresent();
-        return Optional.of(
-                new Voter(host, copy.get(), host.equals(start.host()) || answers(host) || isStarted(host), forgot));
+        var votes = host.equals(start.host()) || answers(host) || isStarted(host);
+        return Optional.of(new Voter(host, copy.get(), votes, forgot));
     }
 
     /// Whether systemd keeps starting an etcd without data that would take its old id from a static member list.
@@ -367,8 +358,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     private boolean answers(Address host) {
         return !start.pending().stopped().contains(host)
-                && seen.answered().stream()
-                        .anyMatch(view -> view.endpoint().address().equals(host));
+                && seen.findAnswerAt(host).isPresent();
     }
 
     private boolean isStarted(Address host) {

@@ -2,14 +2,19 @@ package dev.quorate.core.cluster;
 
 import java.util.List;
 
-/// The answer of one configured endpoint during a look, or its failure to answer.
+/// The answer of one configured endpoint during an observation, or its failure to answer.
 public sealed interface EndpointView {
     Url endpoint();
 
     Evidence evidence();
 
     /// It answered Status. `reading` says whether it could also read linearizably.
-    record Answered(Url endpoint, Evidence evidence, Status status, Reading reading) implements EndpointView {}
+    record Answered(Url endpoint, Evidence evidence, Status status, Reading reading) implements EndpointView {
+        /// Whether it has read through a quorum.
+        public boolean isServing() {
+            return reading instanceof Current;
+        }
+    }
 
     /// It did not answer: refused, timed out, wrong certificate, no permission. `why` is one clause for people.
     record Silent(Url endpoint, Evidence evidence, Silence kind, String why) implements EndpointView {}

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
+import java.util.stream.Stream;
+
+/// What an observation collects only to find causes. A host or an endpoint has no entry if none of it was read there.
 ///
 /// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
 /// - `manager`: the distribution that the configuration shows, where a decision about the databases needs it
-
 public record Examination(
         Map<Address, HostExam> hosts,
         Map<Url, Vitals> endpoints,
@@ -82,6 +83,15 @@ public record Examination(
 
     public Optional<Vitals> of(Url endpoint) {
         return Optional.ofNullable(endpoints.get(endpoint));
+    }
+
+    /// Returns the latest sample of each endpoint's metrics.
+    Stream<Metrics> latestSamples() {
+        return endpoints.values().stream().flatMap(vitals -> vitals.latest().stream());
+    }
+
+    Optional<Long> findMetric(Url endpoint, Metric metric) {
+        return of(endpoint).flatMap(Vitals::latest).flatMap(sample -> sample.of(metric));
     }
 
     /// Returns the last lines of the log on this host, the oldest first; none if it was not read.

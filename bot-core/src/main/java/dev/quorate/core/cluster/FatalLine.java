@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /// Picks the line of a log that best says why etcd ended or does not come up. That is seldom the last one: etcd logs
 /// dozens of warnings while it shuts down.
 public final class FatalLine {
-    /// etcd's last words, and systemd's reason. A removed member says its last words as a mere warning.
+    /// etcd's fatal messages, and systemd's reason for ending it. A removed member logs its exit as a mere warning.
     private static final List<Pattern> ENDINGS = patterns(
             "\"level\":\"(fatal|panic)\"| C \\| |(^| )(panic|fatal error): |flag provided but not defined"
                     + "|\"msg\":\"server error\"|has been permanently removed",
             "Failed at step |oom-kill|OOM killer|Killed process \\d+ \\(etcd|start(-pre)? operation timed out");
-    /// etcd's errors, its trouble with peers, and at last the mere exit.
+    /// etcd's errors, its failures to reach peers, and at last the mere exit.
     private static final List<Pattern> ERRORS = patterns(
             "\"level\":\"error\"| E \\| |^Error: ",
             "\"level\":\"warn\".*\"error\":| W \\| ",
@@ -24,7 +24,7 @@ public final class FatalLine {
             "Failed (to|with) ");
     private static final Pattern EXIT = Pattern.compile("[Mm]ain process exited, code=exited, status=[1-9]");
 
-    /// Lines that are further apart tell of different ends.
+    /// Lines that are further apart belong to different exits.
     private static final Duration ONE_END = Duration.ofSeconds(10);
 
     private FatalLine() {}

@@ -34,7 +34,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
 
     private static final String RIVAL = "a second manifest of etcd; move it out of that folder";
 
-    /// One fact that differs between two looks. An empty text means that the fact was absent.
+    /// One fact that differs between two observations. An empty text means that the fact was absent.
     public record Difference(String key, String was, String is) {
         public String kind() {
             var slash = key.indexOf('/');
@@ -93,7 +93,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return facts.getOrDefault("cluster", "").startsWith(BLIND);
     }
 
-    /// Returns the hosts that the look tried to visit.
+    /// Returns the hosts that the bot tried to observe.
     public List<Address> hosts() {
         return facts.keySet().stream()
                 .filter(key -> key.startsWith("machine/"))
@@ -157,7 +157,9 @@ public record Fingerprint(SortedMap<String, String> facts) {
                     case HostView.Unit(var unit) -> {
                         facts.put(
                                 "unit/" + at, unit.name() + " " + settings(unit).substring(0, 16));
-                        facts.put("run/" + at, runs(unit, unit.container().isPresent() && serves(state, host)));
+                        // A container counts as starting during its first seconds, although its member may be serving.
+                        var serves = unit.container().isPresent() && state.isServingAt(host.address());
+                        facts.put("run/" + at, runs(unit, serves));
                         unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), RIVAL));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
@@ -200,12 +202,5 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return "Container[engine=" + container.engine() + ", image=" + container.image() + ", command="
                 + container.command() + ", environment=" + container.environment() + ", mounts=" + container.mounts()
                 + ", unread=" + container.unread() + ", template=" + container.template() + "]";
-    }
-
-    /// A container counts as starting during its first seconds, although its member may already be serving.
-    private static boolean serves(ClusterState state, HostView host) {
-        return state.answered().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host.address())
-                        && view.reading() instanceof EndpointView.Current);
     }
 }

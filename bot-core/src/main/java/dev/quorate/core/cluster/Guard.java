@@ -105,7 +105,7 @@ public final class Guard {
                 : Optional.of(new Objection(
                         Reason.NO_QUORUM,
                         "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
-                                + (silent.size() == 1 ? " does" : " do") + " not answer me.",
+                                + Amounts.plural(silent.size(), " does", " do") + " not answer me.",
                         Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// What is read on a host only to find a cause. What could not be read is empty, never zero.
 ///
@@ -110,115 +111,60 @@ public record HostExam(
     }
 
     public HostExam with(Map<Role, Symptoms.Certificate> found) {
-        return new HostExam(
-                log,
-                found,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups);
+        return edited(copy -> copy.certificates = found);
     }
 
     public HostExam with(FileSystem disk) {
-        return new HostExam(
-                log,
-                certificates,
-                List.of(disk),
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups);
+        return edited(copy -> copy.disks = List.of(disk));
     }
 
     public HostExam with(StartTrial tried) {
-        return new HostExam(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                Optional.of(tried),
-                timeline,
-                connections,
-                lookups);
+        return edited(copy -> copy.nextStart = Optional.of(tried));
     }
 
     public HostExam with(Memory found) {
-        return new HostExam(
-                log,
-                certificates,
-                disks,
-                files,
-                Optional.of(found),
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups);
+        return edited(copy -> copy.memory = Optional.of(found));
     }
 
     public HostExam with(EtcdProcess found) {
-        return new HostExam(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                Optional.of(found),
-                addresses,
-                listeners,
-                nextStart,
-                timeline,
-                connections,
-                lookups);
+        return edited(copy -> copy.process = Optional.of(found));
     }
 
     public HostExam with(HostTimes found, List<PeerConnection> open) {
-        return new HostExam(
-                log,
-                certificates,
-                disks,
-                files,
-                memory,
-                process,
-                addresses,
-                listeners,
-                nextStart,
-                found,
-                open,
-                lookups);
+        return edited(copy -> copy.timeline = found).edited(copy -> copy.connections = open);
     }
 
     public HostExam with(HostLookups found) {
+        return edited(copy -> copy.lookups = found);
+    }
+
+    private HostExam edited(Consumer<Draft> edit) {
+        var copy = new Draft();
+        edit.accept(copy);
         return new HostExam(
                 log,
-                certificates,
-                disks,
+                copy.certificates,
+                copy.disks,
                 files,
-                memory,
-                process,
+                copy.memory,
+                copy.process,
                 addresses,
                 listeners,
-                nextStart,
-                timeline,
-                connections,
-                found);
+                copy.nextStart,
+                copy.timeline,
+                copy.connections,
+                copy.lookups);
+    }
+
+    private final class Draft {
+        Map<Role, Symptoms.Certificate> certificates = HostExam.this.certificates;
+        List<FileSystem> disks = HostExam.this.disks;
+        Optional<Memory> memory = HostExam.this.memory;
+        Optional<EtcdProcess> process = HostExam.this.process;
+        Optional<StartTrial> nextStart = HostExam.this.nextStart;
+        HostTimes timeline = HostExam.this.timeline;
+        List<PeerConnection> connections = HostExam.this.connections;
+        HostLookups lookups = HostExam.this.lookups;
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.

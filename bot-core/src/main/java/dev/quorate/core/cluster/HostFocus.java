@@ -3,8 +3,8 @@ package dev.quorate.core.cluster;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The unit and data directory that a plan already knows on its host. A look with a focus does not search for them, so
-/// it still sees the directory while the unit is masked and systemd reports no settings.
+/// The unit and data directory that a plan already knows on its host. An observation with a focus does not search
+/// for them, so it still sees the directory while the unit is masked and systemd reports no settings.
 public record HostFocus(Address address, String unit, String dataDirectory, String walDirectory) {
     /// Creates the focus of a member whose log is in its data directory. `walDirectory` is then empty.
     public HostFocus(Address address, String unit, String dataDirectory) {

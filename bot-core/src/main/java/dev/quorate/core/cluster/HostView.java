@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What one host showed over SSH, or why we could not look.
+/// What one host showed over SSH, or why it could not be observed.
 public sealed interface HostView {
     Address address();
 
@@ -25,7 +25,7 @@ public sealed interface HostView {
     record Unreached(Address address, Evidence evidence, Obstacle obstacle, String why, String instead)
             implements HostView {}
 
-    /// Why a host cannot be looked at. NO_SUDO: login works, but the rights that a run needs are not there.
+    /// Why a host cannot be observed. NO_SUDO: login works, but the rights that a run needs are not there.
     enum Obstacle {
         UNREACHABLE,
         TIMEOUT,
@@ -41,10 +41,10 @@ public sealed interface HostView {
         BOT_LATE
     }
 
-    /// What we saw on the host in one visit.
+    /// What one observation showed of the host.
     ///
     /// - `machineId`, `bootId`: /etc/machine-id and the kernel's boot id; a new boot id means that /run was emptied
-    /// - `skew`: the host's clock minus ours, accurate to half the duration of the visit
+    /// - `skew`: the host's clock minus ours, accurate to half the duration of the observation
     /// - `owner`: what runs etcd here
     /// - `freeBytes`: free space on the file system of the data directory
     /// - `memberBytes`: the disk usage of `member` in the data directory
@@ -154,64 +154,31 @@ public sealed interface HostView {
         }
 
         public Facts without(List<String> failingTools) {
-            return new Facts(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    owner,
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools.stream().filter(tool -> !failingTools.contains(tool)).toList(),
-                    symptoms,
-                    toolVersions,
-                    dependents);
+            var working =
+                    tools.stream().filter(tool -> !failingTools.contains(tool)).toList();
+            return copyWith(owner, data, working, symptoms);
         }
 
         public Facts with(Symptoms other) {
-            return new Facts(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    owner,
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools,
-                    other,
-                    toolVersions,
-                    dependents);
+            return copyWith(owner, data, tools, other);
         }
 
         public Facts with(UnitFacts other) {
-            return new Facts(
-                    machineId,
-                    bootId,
-                    hostName,
-                    skew,
-                    new Unit(other),
-                    data,
-                    freeBytes,
-                    memberBytes,
-                    etcdVersion,
-                    tools,
-                    symptoms,
-                    toolVersions,
-                    dependents);
+            return copyWith(new Unit(other), data, tools, symptoms);
         }
 
         public Facts with(DataDirectory other) {
+            return copyWith(owner, Optional.of(other), tools, symptoms);
+        }
+
+        private Facts copyWith(Owner owner, Optional<DataDirectory> data, List<String> tools, Symptoms symptoms) {
             return new Facts(
                     machineId,
                     bootId,
                     hostName,
                     skew,
                     owner,
-                    Optional.of(other),
+                    data,
                     freeBytes,
                     memberBytes,
                     etcdVersion,
@@ -231,7 +198,7 @@ public sealed interface HostView {
     /// Something else restarts etcd here and would undo or disrupt our steps: kubelet, a container runtime, k3s.
     record Foreign(String name) implements Owner {}
 
-    /// No unit and no process of etcd was found; `why` says where we looked.
+    /// No unit and no process of etcd was found; `why` says where the bot searched.
     record Nobody(String why) implements Owner {}
 
     /// A unit's effective settings, as systemd computed them from its file and all drop-ins.

@@ -46,6 +46,6 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
 
     /// Returns `1 key` or `300 keys`.
     public String words() {
-        return keys + (keys == 1 ? " key" : " keys");
+        return Amounts.count(keys, "key");
     }
 }

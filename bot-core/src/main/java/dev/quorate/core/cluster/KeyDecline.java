@@ -83,7 +83,8 @@ final class KeyDecline {
                 : List.of();
     }
 
-    /// The peak may be a busy day of long ago.
+    /// The peak may be from a busy day long ago, so a stale one comes with the last snapshot that had nearly as many
+    /// keys.
     private List<Snapshot> fullest() {
         return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
     }

@@ -33,10 +33,10 @@ public record KeyLoss(
                 .filter(_ -> copies.lost().isEmpty() && copies.unique().isEmpty());
     }
 
-    /// Returns what the look knows of the number of keys: from a search of the history, or else from the metrics.
+    /// Returns what the observation knows of the number of keys: from a search of the history, or else from the
+    /// metrics.
     public static Optional<KeyHistory> history(ClusterState seen) {
-        var serving = seen.answered().stream()
-                .filter(view -> view.reading() instanceof EndpointView.Current)
+        var serving = seen.servingEndpoints().stream()
                 .flatMap(view -> seen.exam().of(view.endpoint()).stream())
                 .toList();
         return serving.stream()
@@ -129,8 +129,8 @@ public record KeyLoss(
                         .isPresent();
     }
 
-    /// Whether people may not know of it yet. Whoever has asked for a snapshot since has seen this cluster as it is,
-    /// and that snapshot keeps the history that there was.
+    /// Whether the loss is recent and may be unnoticed. Whoever has asked for a snapshot since has seen this cluster
+    /// as it is, and that snapshot keeps the history that there was.
     public boolean isNews() {
         return isAbrupt
                 && !isOlderThan(NEWS)
@@ -169,11 +169,7 @@ public record KeyLoss(
     /// Returns the command that reads all keys as they were before the deletion.
     public String reading() {
         return "etcdctl --endpoints="
-                + seen.answered().stream()
-                        .filter(view -> view.reading() instanceof EndpointView.Current)
-                        .findFirst()
-                        .orElseThrow()
-                        .endpoint()
+                + seen.servingEndpoints().getFirst().endpoint()
                 + " get \"\" --from-key --rev=" + before().revision();
     }
 }

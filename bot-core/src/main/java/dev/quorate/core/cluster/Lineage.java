@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 ///   bot's restores connect with it. Empty if any cluster is accepted
 /// - `reached`: the highest revision that it is known to have had, under any id
 /// - `heldDown`: the hosts of replacements, recoveries and restores that did not finish, and those that have yet to
-///   join a cluster made from a learner's database. They look retired, and are not
+///   join a cluster made from a learner's database. They seem retired, and are not
 /// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
 public record Lineage(
         List<ClusterId> had,
@@ -82,8 +82,8 @@ public record Lineage(
         return knows(earlier) && had.lastIndexOf(earlier) < had.indexOf(later);
     }
 
-    /// Adds the ids that the static lists of its hosts give. The record need not have them: the list may have been
-    /// rewritten, or the cluster restored before the bot first saw it.
+    /// Adds the ids that the static lists of its hosts give. The audit record need not have them: the list may have
+    /// been rewritten, or the cluster restored before the bot first saw it.
     public Lineage withFoundersIn(ClusterState seen) {
         var founded = seen.hosts().stream()
                 .filter(host -> logOn(host).filter(this::knows).isPresent())
@@ -93,7 +93,7 @@ public record Lineage(
         return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside, snapshots);
     }
 
-    /// Adds what a look has seen. Without a record, that is all there is to know.
+    /// Adds what an observation has seen. Without an audit record, that is all there is to know.
     public Lineage with(Sighting sighting) {
         return new Lineage(
                 had.isEmpty() ? List.of(sighting.cluster()) : had,
@@ -104,8 +104,8 @@ public record Lineage(
                 snapshots);
     }
 
-    /// The token for a restore. It names the id that the restore replaces, which the record would otherwise lack if
-    /// only the configuration has it.
+    /// The token for a restore. It names the id that the restore replaces, which the audit record would otherwise
+    /// lack if only the configuration has it.
     public String token(String unique) {
         return unique + current().map(id -> AFTER + id.hex()).orElse("");
     }

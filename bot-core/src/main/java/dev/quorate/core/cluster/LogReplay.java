@@ -42,10 +42,7 @@ public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
 
     /// Returns what the member on this host would send. It may be stopped.
     public static LogReplay from(Address source, ClusterState seen) {
-        var status = seen.answered().stream()
-                .filter(view -> view.endpoint().address().equals(source))
-                .map(EndpointView.Answered::status)
-                .findFirst();
+        var status = seen.findAnswerAt(source).map(EndpointView.Answered::status);
         var data = seen.facts(source).flatMap(HostView.Facts::data);
         var stored = data.flatMap(DataDirectory::database);
         long database = status.map(EndpointView.Status::dbBytes)

@@ -23,7 +23,7 @@ public record MemberData(
     public static List<MemberData> of(ClusterState seen, ClusterHealth.Clear health) {
         return health.healthyVoters().stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream()
-                        .filter(view -> view.reading() instanceof EndpointView.Current)
+                        .filter(EndpointView.Answered::isServing)
                         .map(view -> of(
                                 member, view, Optional.ofNullable(seen.hashes().get(member.id())))))
                 .toList();

@@ -126,7 +126,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         return usedBytes + usedBytes / 10 + SPARE_BYTES;
     }
 
-    /// Foretells for how long the member is blocked while it copies this much. Its own earlier defragmentations count
+    /// Estimates how long the member is blocked while it copies this much. Its own earlier defragmentations count
     /// where they were slower than an ordinary disk, and without any those of the others. So a run learns from its
     /// first member that the probe would kill the second.
     public Duration pauseFor(long bytes) {
@@ -139,8 +139,9 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
         var earlier = vitals().latest()
                 .flatMap(MemberDatabase::meanMillis)
-                .or(() -> seen.exam().endpoints().values().stream()
-                        .flatMap(other -> other.latest().flatMap(MemberDatabase::meanMillis).stream())
+                .or(() -> seen.exam()
+                        .latestSamples()
+                        .flatMap(other -> meanMillis(other).stream())
                         .max(Long::compare))
                 .orElse(0L);
         return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));

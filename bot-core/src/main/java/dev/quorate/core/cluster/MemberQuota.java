@@ -77,8 +77,7 @@ public record MemberQuota(long bytes, Source source) {
         return seen.endpoints().stream()
                 .map(EndpointView::endpoint)
                 .filter(url -> url.address().equals(host))
-                .flatMap(url -> seen.exam().of(url).flatMap(Vitals::latest).stream())
-                .flatMap(sample -> sample.of(Metric.QUOTA).stream())
+                .flatMap(url -> seen.exam().findMetric(url, Metric.QUOTA).stream())
                 .filter(bytes -> bytes != 0)
                 .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
                 .findFirst();

@@ -34,7 +34,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 .orElse(new Membership(List.of(), Optional.empty()));
     }
 
-    /// A disk of another cluster has another list. Without a record of its ids, the cluster that answers counts.
+    /// A disk of another cluster has another list. If its past ids are unknown, the cluster that answers counts.
     private static boolean isOfThisCluster(Address host, ClusterState seen) {
         var id = Copy.on(host, seen).flatMap(Copy::cluster);
         return seen.lineage().current().isPresent()
@@ -84,7 +84,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
     }
 
     /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or
-    /// else one with its peer URL. An entry that fits no host counts only while a host is out of sight that it may
+    /// else one with its peer URL. An entry that fits no host counts only while a host is unobserved that it may
     /// belong to.
     private static List<Member> placed(List<StoredMembers.One> entries, ClusterState seen) {
         var hosts = Stream.concat(

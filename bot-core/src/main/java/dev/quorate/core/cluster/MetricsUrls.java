@@ -1,6 +1,5 @@
 package dev.quorate.core.cluster;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,9 +14,7 @@ public record MetricsUrls(List<Url> urls) {
 
     public static MetricsUrls of(HostView.UnitFacts unit) {
         return new MetricsUrls(Stream.of("ETCD_LISTEN_METRICS_URLS", "ETCD_LISTEN_CLIENT_HTTP_URLS")
-                .flatMap(name -> unit.setting(name).stream())
-                .flatMap(list -> Arrays.stream(list.split(",", -1)))
-                .flatMap(url -> Url.parse(url.strip()).stream())
+                .flatMap(variable -> UnitUrls.of(unit, variable).stream())
                 .toList());
     }
 

@@ -29,7 +29,7 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
                         || seen.before().filter(this::hasLost).isPresent());
     }
 
-    /// Whether the cluster has less than it had at this sighting, under whichever id that was.
+    /// Whether the cluster has less than it had at this observation, under whichever id that was.
     boolean hasLost(Sighting then) {
         var lineage = seen.lineage();
         return then.cluster().equals(cluster.id())

@@ -30,7 +30,7 @@ public enum PauseLimit {
         };
     }
 
-    /// A foretold pause can be off by a factor of two.
+    /// An estimated pause can be off by a factor of two.
     boolean isReachedBy(Duration pause) {
         return pause.multipliedBy(2).compareTo(Duration.ofSeconds(seconds)) > 0;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// - `cluster`: the id that its member answered with
 /// - `hash`: what that member said of its data just before
-/// - `copy`: the second place, if it was copied there
+/// - `copy`: the off-site storage, if it was copied there
 /// - `held`: why retention never deletes it, as a clause
 /// - `keys`: as counted in the file
 /// - `keysLost`: set if it is held because its keys were deleted
@@ -48,7 +48,7 @@ public record Provenance(
         PLAN,
         /// A schedule. No other snapshot is ever deleted.
         SCHEDULE,
-        /// It was fetched from the second place.
+        /// It was fetched from the off-site storage.
         FETCH,
         /// Somebody put it into the folder. Its time is that of the file.
         OTHER_TOOL

@@ -32,14 +32,14 @@ public record Quorum(int voters, int healthy) {
 
     /// The quorum in words, for a card: `3 voters, 2 healthy, quorum 2, can lose 0`.
     public String words() {
-        return voters + (voters == 1 ? " voter, " : " voters, ") + healthy + " healthy, quorum " + majority()
+        return Amounts.count(voters, "voter") + ", " + healthy + " healthy, quorum " + majority()
                 + (holds() ? ", can lose " + failureTolerance() : ", " + -failureTolerance() + " short");
     }
 
     /// The count as a clause of a sentence: `2 of 3 voters are healthy`.
     public String tally() {
-        return healthy + " of " + voters + (voters == 1 ? " voter" : " voters")
-                + (healthy == 1 || voters == 1 ? " is" : " are") + " healthy";
+        return healthy + " of " + Amounts.count(voters, "voter") + (healthy == 1 || voters == 1 ? " is" : " are")
+                + " healthy";
     }
 
     @Override

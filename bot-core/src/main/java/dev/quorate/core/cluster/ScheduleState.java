@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// What the running bot knows of a cluster's scheduled snapshots, beyond the files on its disk.
 ///
-/// - `offSite`: empty until the second place has answered
+/// - `offSite`: empty until the off-site storage has answered
 /// - `faults`: what is wrong now, each with its cause as a clause
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
 public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults, long notesWritten) {
@@ -21,7 +21,7 @@ public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults
         this(offSite, faults, 0);
     }
 
-    /// What the second place held when it last answered. Each path is a bare file name.
+    /// What the off-site storage held when it last answered. Each path is a bare file name.
     public record OffSite(String place, Instant at, List<Snapshot> copies) {
         public OffSite {
             copies = List.copyOf(copies);

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// A backup file that was verified when it was written: its trailing SHA-256 matches its content. `bytes` is the
+/// A snapshot file that was verified when it was written: its trailing SHA-256 matches its content. `bytes` is the
 /// file's size. `revision` is at least the store's revision when the stream began.
 ///
 /// - `alarms`: those stored in it. A cluster that is restored from it starts with them raised
@@ -82,7 +82,7 @@ public record Snapshot(
         return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
     }
 
-    /// Empty until a drill has tested it.
+    /// Empty until it has had a restore test.
     public Optional<Proof> proof() {
         return provenance.proof();
     }
@@ -125,7 +125,7 @@ public record Snapshot(
         return provenance.maker() == Provenance.Maker.SCHEDULE;
     }
 
-    /// The second place that has a copy of it.
+    /// The off-site storage that has a copy of it.
     public Optional<String> copy() {
         return provenance.copy();
     }

@@ -268,7 +268,7 @@ public final class SnapshotCatalog {
                 .isPresent();
     }
 
-    /// What people have left behind by a restore is no loss.
+    /// Data that people have given up by a restore does not count as lost.
     private Stream<Snapshot> heldBefore(Snapshot one) {
         return held.stream()
                 .filter(good -> position(good) > position(one))
@@ -278,7 +278,8 @@ public final class SnapshotCatalog {
                                 || isInterlude(good)));
     }
 
-    /// Whether a stranger answered for a while. An unknown id before all known ones may be from before this bot's time.
+    /// Whether it is of another cluster that answered at the endpoints for a while. An unknown id before all known
+    /// ones may be from before this bot's time.
     private boolean isInterlude(Snapshot one) {
         return isOfAnotherCluster(one)
                 && olderThan(one)

@@ -103,7 +103,7 @@ final class SnapshotLosses {
         decline.ifPresentOrElse(known -> known.add(one), () -> decline = Optional.of(new KeyDecline(one)));
     }
 
-    /// A new bot that could not see the second place may have held only the end of a loss.
+    /// A new bot that could not see the off-site storage may have held only the end of a loss.
     private void extendHold(Snapshot one, Provenance.KeysLost lost) {
         for (var good :
                 decline.map(known -> known.beforeAPause(one, lost.revision())).orElse(List.of())) {

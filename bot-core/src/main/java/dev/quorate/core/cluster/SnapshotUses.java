@@ -3,7 +3,7 @@ package dev.quorate.core.cluster;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the record says of a cluster's snapshots, by their file names.
+/// What the audit record says of a cluster's snapshots, by their file names.
 ///
 /// - `saved`: why each plan saved its snapshot
 /// - `restored`: the snapshot of the last restore

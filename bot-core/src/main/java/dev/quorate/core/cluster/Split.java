@@ -24,7 +24,7 @@ public record Split(List<Side> sides) {
     /// - `answers`: of those that answer
     public record Side(List<Address> hosts, Address source, Optional<Copy> copy, List<Answered> answers) {
         public boolean serves() {
-            return answers.stream().anyMatch(Split::serves);
+            return answers.stream().anyMatch(Answered::isServing);
         }
 
         /// Whether no key was ever written there.
@@ -35,7 +35,7 @@ public record Split(List<Side> sides) {
         /// The members that it lists; none unless it serves.
         public List<Member> members() {
             return answers.stream()
-                    .filter(Split::serves)
+                    .filter(Answered::isServing)
                     .findFirst()
                     .map(Split::listedBy)
                     .orElse(List.of());
@@ -48,10 +48,9 @@ public record Split(List<Side> sides) {
         /// For people: `10.0.1.1: 4 keys, revision 5, cluster cdf818194e3a8c32, serves clients`.
         public String describe(ClusterState seen) {
             var keys = answers.stream()
-                    .flatMap(view -> seen.exam().of(view.endpoint()).stream())
-                    .flatMap(vitals -> vitals.latest().flatMap(sample -> sample.of(Metric.KEYS)).stream())
+                    .flatMap(view -> seen.exam().findMetric(view.endpoint(), Metric.KEYS).stream())
                     .findFirst()
-                    .map(count -> count + (count == 1 ? " key, " : " keys, "))
+                    .map(count -> Amounts.count(count, "key") + ", ")
                     .orElse("");
             var data = copy.map(known -> (isEmpty()
                                     ? "never written to"
@@ -120,7 +119,7 @@ public record Split(List<Side> sides) {
     private static List<Side> byCluster(ClusterState seen) {
         var groups = new ArrayList<List<Answered>>();
         seen.answered().stream()
-                .sorted(Comparator.comparing(view -> !serves(view)))
+                .sorted(Comparator.comparing(view -> !view.isServing()))
                 .forEach(view -> groups.stream()
                         .filter(group -> isSameCluster(group.getFirst(), view, seen))
                         .findFirst()
@@ -134,8 +133,8 @@ public record Split(List<Side> sides) {
         if (!first.status().clusterId().equals(other.status().clusterId())) {
             return false;
         }
-        if (!serves(other)) {
-            return !serves(first) || ids(first).contains(other.status().memberId());
+        if (!other.isServing()) {
+            return !first.isServing() || ids(first).contains(other.status().memberId());
         }
         return !areDuplicates(first, other, seen)
                 && (first.status().leader().equals(other.status().leader())
@@ -223,10 +222,6 @@ public record Split(List<Side> sides) {
 
     private static Optional<HostView.WalIdentity> logOn(Address host, ClusterState seen) {
         return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
-    }
-
-    private static boolean serves(Answered view) {
-        return view.reading() instanceof EndpointView.Current;
     }
 
     private static List<Member> listedBy(Answered view) {

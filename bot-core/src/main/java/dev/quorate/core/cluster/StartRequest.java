@@ -3,7 +3,7 @@ package dev.quorate.core.cluster;
 import java.util.Optional;
 import java.util.Set;
 
-/// A start of etcd that the gate is asked about: where, as what, and what its plan has settled before it.
+/// A start of etcd that the start gate has to judge: where, as what, and what its plan has settled before it.
 ///
 /// - `cluster`: the id that the member must have; empty if any is right
 /// - `voters`: how many the cluster has at that point; without a quorum there may be no member list
@@ -79,15 +79,12 @@ public record StartRequest(
 
     /// A start from the member's own data, by itself and now.
     public static StartRequest toRejoin(Address host, ClusterId cluster, int voters) {
+        return toRejoin(host, Optional.of(cluster), voters);
+    }
+
+    private static StartRequest toRejoin(Address host, Optional<ClusterId> cluster, int voters) {
         return new StartRequest(
-                host,
-                Kind.REJOIN,
-                Optional.of(cluster),
-                voters,
-                Set.of(),
-                Long.MAX_VALUE,
-                Optional.empty(),
-                Pending.NOTHING);
+                host, Kind.REJOIN, cluster, voters, Set.of(), Long.MAX_VALUE, Optional.empty(), Pending.NOTHING);
     }
 
     /// The same for whoever has no plan.
@@ -96,29 +93,13 @@ public record StartRequest(
             return toRejoin(host, health.id(), health.voters().size());
         }
 
-        return new StartRequest(
-                host,
-                Kind.REJOIN,
-                seen.lineage().current(),
-                seen.voterHosts().size(),
-                Set.of(),
-                Long.MAX_VALUE,
-                Optional.empty(),
-                Pending.NOTHING);
+        return toRejoin(host, seen.lineage().current(), seen.voterHosts().size());
     }
 
     /// Returns the same start after these hosts have been restarted.
     public StartRequest after(Set<Address> restarted) {
-        return new StartRequest(
-                host,
-                kind,
-                cluster,
-                voters,
-                givenUp,
-                fullAt,
-                backup,
-                new Pending(restarted, Set.of(), Set.of(), Optional.empty()),
-                approved);
+        var done = new Pending(restarted, Set.of(), Set.of(), Optional.empty());
+        return new StartRequest(host, kind, cluster, voters, givenUp, fullAt, backup, done, approved);
     }
 
     /// Returns the start that puts the member back as it was before a recovery, apart from these hosts.

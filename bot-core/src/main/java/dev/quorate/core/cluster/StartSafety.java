@@ -29,7 +29,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         this(seen, StartRequest.toRejoin(host, cluster, voters));
     }
 
-    /// Why etcd must stay stopped. `lasts` is false if another look may help.
+    /// Why etcd must stay stopped. `lasts` is false if another observation may help.
     ///
     /// @deprecated Use [StartVerdict].
     @Deprecated
@@ -139,8 +139,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     private boolean answers(Address host) {
-        return seen.answered().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host));
+        return seen.findAnswerAt(host).isPresent();
     }
 
     private boolean expectsNewMember(EndpointView.Answered view) {

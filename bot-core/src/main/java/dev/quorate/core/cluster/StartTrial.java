@@ -3,7 +3,8 @@ package dev.quorate.core.cluster;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What came of trying, on the host of a running member, the files that its next start would read.
+/// The result of the preflight check of a running member: whether the files that its next start would read are
+/// usable.
 ///
 /// - `untried`: whole sentences about what could not be tried
 public record StartTrial(List<Lack> lacks, List<String> untried) {

@@ -29,7 +29,7 @@ public sealed interface StartVerdict {
         }
     }
 
-    /// A fact is missing, which another look may bring. etcd must stay stopped until then.
+    /// A fact is missing, which another observation may bring. etcd must stay stopped until then.
     record Unknown(String why, Remedy remedy) implements StartVerdict {
         public Unknown(String why, String instead) {
             this(why, Remedy.byHand(instead));

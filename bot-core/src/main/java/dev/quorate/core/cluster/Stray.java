@@ -7,7 +7,7 @@ import java.util.Optional;
 /// loses its data.
 ///
 /// - `member`: its entry in the list of the others
-/// - `rest`: the look as if the stray did not answer; `health` is that of this look
+/// - `rest`: the observation as if the stray did not answer; `health` is derived from it
 public record Stray(EndpointView.Answered view, Member member, ClusterState rest, ClusterHealth.Clear health) {
 
     public static Optional<Stray> in(ClusterState seen) {
@@ -66,7 +66,8 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
         return view.status().clusterId().equals(health.id());
     }
 
-    /// Whether the record says that the stray's data is the cluster's, as after a restore that the others missed.
+    /// Whether the audit record says that the stray's data is the cluster's, as after a restore that the others
+    /// missed.
     public boolean isOnRecord() {
         var lineage = rest.lineage();
         return !isForced()

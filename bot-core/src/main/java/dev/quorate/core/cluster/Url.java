@@ -32,12 +32,12 @@ public record Url(String scheme, String host, int port) implements Comparable<Ur
         }
     }
 
-    /// The host as the address that SSH and people use for it.
     /// The host, with the port where that is not etcd's usual one: several members may share a host.
     public String brief() {
         return port == 2379 ? host : host + ":" + port;
     }
 
+    /// The host as the address that SSH and people use for it.
     public Address address() {
         return new Address(host);
     }

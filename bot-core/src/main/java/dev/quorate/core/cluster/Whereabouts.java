@@ -49,8 +49,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     }
 
     /// Returns the voters if there is no quorum and the member list leads to none of them. One that can be reached
-    /// would
-    /// be enough, because it answers the others over their own connections.
+    /// would be enough, because it answers the others over their own connections.
     public static List<Whereabouts> ofAllMoved(ClusterState seen) {
         var voters = seen.health() instanceof ClusterHealth.NoQuorum ? ofStoredVoters(seen) : List.<Whereabouts>of();
         return voters.size() > 1 && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasDeadName(seen))

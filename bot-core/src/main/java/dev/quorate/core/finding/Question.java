@@ -8,7 +8,8 @@ import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
 
-/// Something that people ask about a cluster. Like a runbook it is pure: a look goes in, and a report comes out.
+/// Something that people ask about a cluster. Like a runbook it is pure: an observation goes in, and a report comes
+/// out.
 public interface Question {
 
     /// The syntax of its command. It has at most one slot, for a member.
@@ -17,7 +18,7 @@ public interface Question {
     /// One line for help.
     String summary();
 
-    /// The details that the answer needs in addition to those in every look.
+    /// The details that the answer needs in addition to those in every observation.
     Set<Detail> details();
 
     /// Implement this one. `planner` is for an answer that advises. The default serves a question that implements

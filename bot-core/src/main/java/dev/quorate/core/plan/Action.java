@@ -13,7 +13,6 @@ import dev.quorate.core.plan.Effects.Pace;
 import dev.quorate.core.plan.Effects.Via;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -45,54 +44,41 @@ public sealed interface Action {
     record Look() implements Action {
         @Override
         public Effects effects() {
-            return new Effects(
-                    new Change.None(), new Via.Nowhere(), Pace.PROMPT, new Lifecycle.Untouched(), Set.of(), List.of());
+            return Effects.ofApi(new Change.None(), new Via.Nowhere(), Pace.PROMPT);
         }
     }
 
     /// A call to etcd's API.
     sealed interface OnCluster extends Action {}
 
-    /// Stream a backup from one member into the bot's own state directory and verify its checksum.
+    /// Stream a snapshot from one member into the bot's own state directory and verify its checksum.
     record SaveSnapshot(Url endpoint, String fileName) implements OnCluster {
         @Override
         public Effects effects() {
-            return new Effects(
-                    new Change.None(),
-                    new Via.Endpoint(endpoint),
-                    Pace.DOWNLOADS_DATA,
-                    new Lifecycle.Untouched(),
-                    Set.of(),
-                    List.of(new Need.Administration(), new Need.OwnDisk()));
+            var via = new Via.Endpoint(endpoint);
+            return Effects.ofApi(
+                    new Change.None(), via, Pace.DOWNLOADS_DATA, new Need.Administration(), new Need.OwnDisk());
         }
     }
 
     record MoveLeader(MemberId from, MemberId to) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.MoveLeader(from, to), Set.of(), new Need.Administration());
+            return Effects.ofCall(new Change.MoveLeader(from, to));
         }
     }
 
     record RemoveMember(MemberId member) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.RemoveMember(member),
-                    Set.of(new Fact.Member(member), new Fact.Exit(member)),
-                    new Need.Administration());
+            return Effects.ofCall(new Change.RemoveMember(member), new Fact.Member(member), new Fact.Exit(member));
         }
     }
 
     record AddLearner(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.AddLearner(peerUrl),
-                    Set.of(new Fact.MemberAt(peerUrl)),
-                    new Need.Administration(),
-                    new Need.Newcomer(peerUrl),
-                    new Need.NoAlarm(Alarm.Kind.CORRUPT));
+            return Effects.ofAdd(new Change.AddLearner(peerUrl), peerUrl);
         }
     }
 
@@ -100,20 +86,14 @@ public sealed interface Action {
     record AddVoter(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.AddVoter(peerUrl),
-                    Set.of(new Fact.MemberAt(peerUrl)),
-                    new Need.Administration(),
-                    new Need.Newcomer(peerUrl),
-                    new Need.NoAlarm(Alarm.Kind.CORRUPT));
+            return Effects.ofAdd(new Change.AddVoter(peerUrl), peerUrl);
         }
     }
 
     record Promote(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.Promote(peerUrl), Set.of(new Fact.Promotion(peerUrl)), new Need.Administration());
+            return Effects.ofCall(new Change.Promote(peerUrl), new Fact.Promotion(peerUrl));
         }
     }
 
@@ -121,7 +101,7 @@ public sealed interface Action {
     record RemoveAdded(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None(), Set.of(), new Need.Administration());
+            return Effects.ofCall(new Change.None());
         }
     }
 
@@ -129,7 +109,7 @@ public sealed interface Action {
     record UpdatePeerUrl(MemberId member, Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None(), Set.of(new Fact.Member(member)), new Need.Administration());
+            return Effects.ofCall(new Change.None(), new Fact.Member(member));
         }
     }
 
@@ -137,8 +117,7 @@ public sealed interface Action {
     record DisarmCorrupt() implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.None(), Set.of(new Fact.Alarms(Alarm.Kind.CORRUPT)), new Need.Administration());
+            return Effects.ofCall(new Change.None(), new Fact.Alarms(Alarm.Kind.CORRUPT));
         }
     }
 
@@ -147,9 +126,7 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofCall(
-                    new Change.None(),
-                    Set.of(new Fact.Alarms(Alarm.Kind.CORRUPT), new Fact.Alarms(Alarm.Kind.NOSPACE)),
-                    new Need.Administration());
+                    new Change.None(), new Fact.Alarms(Alarm.Kind.CORRUPT), new Fact.Alarms(Alarm.Kind.NOSPACE));
         }
     }
 
@@ -157,8 +134,7 @@ public sealed interface Action {
     record DisarmNoSpace() implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
-                    new Change.None(), Set.of(new Fact.Alarms(Alarm.Kind.NOSPACE)), new Need.Administration());
+            return Effects.ofCall(new Change.None(), new Fact.Alarms(Alarm.Kind.NOSPACE));
         }
     }
 

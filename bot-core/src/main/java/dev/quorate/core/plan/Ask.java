@@ -58,7 +58,7 @@ public record Ask(
         };
     }
 
-    /// The ask as one would type it.
+    /// The request as one would type it.
     public String words(Phrase phrase) {
         return phrase.filled(new TreeMap<>(slots))
                 + reason.map(why -> " because " + why).orElse("");

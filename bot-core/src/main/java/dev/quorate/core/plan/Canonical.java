@@ -1,6 +1,5 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Arithmetic;
 import java.util.Map;
 
 /// The text of a plan that is hashed, as `key: value` lines. It includes every component of every record. Line breaks
@@ -28,7 +27,7 @@ final class Canonical {
         line("versions", plan.versions());
         line("observed", plan.observedAt());
         plan.fingerprint().facts().forEach((key, value) -> line("fact " + key, value));
-        plan.start().seats().forEach(this::seat);
+        plan.start().seats().forEach(seat -> line("seat", seat));
         plan.focus().forEach(focus -> line("focus", focus));
         plan.typedRemarks().all().stream()
                 .filter(remark -> remark.kind() != Remark.Kind.PROVEN)
@@ -42,10 +41,6 @@ final class Canonical {
         if (!remark.isToldByItsText()) {
             line(" as data", remark);
         }
-    }
-
-    private void seat(Arithmetic.Seat seat) {
-        line("seat", seat);
     }
 
     private void step(Step step) {
@@ -86,41 +81,20 @@ final class Canonical {
                     RecoveryCheck.NoOldAlarm _,
                     RecoveryCheck.AllBack _,
                     RecoveryCheck.Reached _,
-                    ClusterCheck.StillDown _,
-                    DataCheck.DownWithoutMore _,
-                    DataCheck.HoldsMost _,
-                    DataCheck.LogCommitted _,
-                    DataCheck.NotOverruled _,
-                    ClusterCheck.LedByAnother _,
-                    ClusterCheck.SnapshotSince _,
-                    ClusterCheck.Leads _,
                     HostCheck.Fenced _,
                     HostCheck.Unmasked _,
                     HostCheck.Cleared _,
-                    ClusterCheck.Absent _,
                     HostCheck.Enabled _,
                     HostCheck.RivalManifest _,
                     HostCheck.DataEntry _,
-                    ClusterCheck.StandsAlone _,
-                    DataCheck.WritesAlone _,
-                    ClusterCheck.NoneAnswers _,
-                    ClusterCheck.HealthyVoters _,
-                    ClusterCheck.PeerUrlIs _,
                     HostCheck.Runs _,
                     HostCheck.HoldsLog _,
                     HostCheck.NoData _,
                     HostCheck.NothingAside _,
-                    ClusterCheck.Joined _,
-                    ClusterCheck.Listed _,
-                    ClusterCheck.NobodyAt _,
                     HostCheck.DropInOnDisk _,
                     HostCheck.DropInGone _,
-                    ClusterCheck.Answers _,
-                    ClusterCheck.CaughtUp _,
-                    ClusterCheck.AllHealthy _,
-                    DataCheck.SameData _,
-                    DataCheck.OutsideMajority _,
-                    DataCheck.NotCorrupt _ -> {}
+                    ClusterCheck _,
+                    DataCheck _ -> {}
         }
     }
 

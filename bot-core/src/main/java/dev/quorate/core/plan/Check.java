@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
+/// A condition on an observation, as a value. The same check is evaluated before a step, after it, and after a
+/// crash.
 public sealed interface Check
         permits Check.Anything,
                 CertificateCheck,
@@ -22,13 +23,13 @@ public sealed interface Check
 
     Verdict on(ClusterState seen);
 
-    /// The verdict once etcd has confirmed the step's action. It is milder than `on` for an action whose effect a
-    /// look cannot always show.
+    /// The verdict once etcd has confirmed the step's action. It is milder than `on` for an action whose effect an
+    /// observation cannot always show.
     default Verdict onceConfirmed(ClusterState seen) {
         return on(seen);
     }
 
-    /// Returns the details that this check needs in addition to those in every look.
+    /// Returns the details that this check needs in addition to those in every observation.
     default Set<Detail> details() {
         return Set.of();
     }
@@ -39,7 +40,7 @@ public sealed interface Check
         return Optional.empty();
     }
 
-    /// How long a step that only looks must see this hold without a break.
+    /// How long a step that changes nothing must see this hold without a break.
     default Duration lasting() {
         return Duration.ZERO;
     }

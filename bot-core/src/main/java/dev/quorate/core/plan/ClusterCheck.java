@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -30,13 +31,12 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return Looking.withMember(
                     seen,
-                    health -> health.member(member)
-                            .map(found -> health.health().get(found.id()) instanceof ClusterHealth.Down(var why)
-                                    ? Verdict.holds(found.where() + " is down: " + why)
-                                    : Verdict.never(found.where() + " answers again"))
-                            .orElse(Verdict.never("member " + member + " is no longer in the cluster")));
+                    member,
+                    (health, found) -> health.health().get(member) instanceof ClusterHealth.Down(var why)
+                            ? Verdict.holds(found.where() + " is down: " + why)
+                            : Verdict.never(found.where() + " answers again"));
         }
     }
 
@@ -71,10 +71,7 @@ public sealed interface ClusterCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
-                    seen,
-                    health -> health.leader().equals(member)
-                            ? Verdict.holds(Looking.leader(health))
-                            : Verdict.not(Looking.leader(health)));
+                    seen, health -> Looking.holdsIf(health.leader().equals(member), Looking.leader(health)));
         }
     }
 
@@ -89,9 +86,8 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    health -> health.leader().isNobody() || health.leader().equals(member)
-                            ? Verdict.not(Looking.leader(health))
-                            : Verdict.holds(Looking.leader(health)));
+                    health -> Looking.holdsIf(
+                            !health.leader().isNobody() && !health.leader().equals(member), Looking.leader(health)));
         }
     }
 
@@ -125,7 +121,7 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .filter(member -> member.learner() == learner)
-                            .map(member -> Verdict.holds(peerUrl + " is in the member list as a " + role()))
+                            .map(member -> Verdict.holds(words()))
                             .orElse(Verdict.not("the member list has no " + role() + " at " + peerUrl)));
         }
 
@@ -175,7 +171,7 @@ public sealed interface ClusterCheck extends Check {
                     health -> health.withPeerUrl(peerUrl)
                             .map(member ->
                                     Verdict.not("member " + member.id() + " already has the peer URL " + peerUrl))
-                            .orElse(Verdict.holds("no member has the peer URL " + peerUrl)));
+                            .orElse(Verdict.holds(words())));
         }
     }
 
@@ -188,11 +184,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
-                    seen,
-                    health -> health.withPeerUrl(peerUrl)
-                            .map(member -> answers(seen, health, member))
-                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
+            return Looking.withMemberAt(seen, peerUrl, (health, member) -> answers(seen, health, member));
         }
 
         private Verdict answers(ClusterState seen, ClusterHealth.Clear health, Member member) {
@@ -239,9 +231,8 @@ public sealed interface ClusterCheck extends Check {
                         0,
                         leader.get().status().appliedIndex()
                                 - learner.get().status().appliedIndex());
-                return behind < entriesBehind
-                        ? Verdict.holds("the learner is " + behind + " entries behind the leader")
-                        : Verdict.not("the learner is " + behind + " entries behind the leader");
+                return Looking.holdsIf(
+                        behind < entriesBehind, "the learner is " + behind + " entries behind the leader");
             });
         }
     }
@@ -261,8 +252,8 @@ public sealed interface ClusterCheck extends Check {
         Verdict on(ClusterHealth.Clear health) {
             var quorum = health.quorum();
             if (quorum.voters() != voters || health.members().size() != voters) {
-                return Verdict.not("I expected " + voters + (voters == 1 ? " voter" : " voters")
-                        + ", but the members are " + Looking.members(health));
+                return Verdict.not("I expected " + Amounts.count(voters, "voter") + ", but the members are "
+                        + Looking.members(health));
             }
             if (quorum.healthy() < voters) {
                 return Verdict.not(quorum.words());
@@ -299,8 +290,7 @@ public sealed interface ClusterCheck extends Check {
 
         /// Explains how to remove a leftover learner, which the lone voter is able to do.
         private static String leftover(ClusterHealth.Clear health) {
-            return health.members().stream()
-                    .filter(Member::learner)
+            return health.learners().stream()
                     .findFirst()
                     .map(learner -> "; etcd has kept a learner (" + VersionEffect.LONE_START_KEEPS_LEARNER.source()
                             + "). Run `etcdctl member remove " + learner.id() + "`, then say `retry`")
@@ -351,13 +341,12 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return Looking.withMember(
                     seen,
-                    health -> health.member(member)
-                            .map(found -> found.peerUrls().equals(List.of(peerUrl))
-                                    ? Verdict.holds("the peer URL is " + peerUrl)
-                                    : Verdict.not("its peer URLs are " + found.peerUrls()))
-                            .orElse(Verdict.never("member " + member + " is no longer in the cluster")));
+                    member,
+                    (_, found) -> found.peerUrls().equals(List.of(peerUrl))
+                            ? Verdict.holds("the peer URL is " + peerUrl)
+                            : Verdict.not("its peer URLs are " + found.peerUrls()));
         }
     }
 }

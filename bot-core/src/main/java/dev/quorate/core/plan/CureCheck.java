@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
@@ -22,9 +21,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return seen.answered().stream()
-                            .anyMatch(view -> view.endpoint().address().equals(host)
-                                    && view.reading() instanceof EndpointView.Current)
+            return seen.isServingAt(host)
                     ? Verdict.never("etcd on " + host + " serves clients again")
                     : Verdict.holds("etcd on " + host + " serves no clients");
         }

@@ -38,7 +38,7 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StillDown(member).on(seen) instanceof Verdict.Holds(var down)
-                    ? Looking.clearly(seen, picture -> compared(new Copies(seen, picture), down))
+                    ? Looking.clearly(seen, health -> compared(new Copies(seen, health), down))
                     : new ClusterCheck.StillDown(member).on(seen);
         }
 
@@ -51,7 +51,7 @@ public sealed interface DataCheck extends Check {
                             + " stopped there, and ask " + BotCommand.recover(host));
                 case Copies.Unsure _ ->
                     Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
-                case Copies.Unread _ -> Verdict.not("I cannot read the revision of the data on " + host + " right now");
+                case Copies.Unread _ -> Looking.unreadRevision(host);
             };
         }
     }
@@ -82,12 +82,12 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             var own = stored(seen, host);
             if (own.isEmpty()) {
-                return unread(host);
+                return Looking.unreadRevision(host);
             }
             for (var other : others) {
                 var found = stored(seen, other);
                 if (found.isEmpty() && !isDamaged(seen, other)) {
-                    return unread(other);
+                    return Looking.unreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
@@ -120,7 +120,7 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             for (var other : others) {
                 if (end(seen, host).isEmpty() || end(seen, other).isEmpty()) {
-                    return unread(end(seen, host).isEmpty() ? host : other);
+                    return Looking.unreadRevision(end(seen, host).isEmpty() ? host : other);
                 }
                 if (stored(seen, other)
                         .orElseThrow()
@@ -155,7 +155,7 @@ public sealed interface DataCheck extends Check {
                     .map(end -> end.uncommitted() == 0
                             ? Verdict.holds(words() + ", index " + end.index())
                             : Verdict.not("the log ends at " + end.index() + " and is committed up to " + end.commit()))
-                    .orElseGet(() -> unread(host));
+                    .orElseGet(() -> Looking.unreadRevision(host));
         }
     }
 
@@ -175,9 +175,9 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.quorum().healthy() < atLeast
-                            ? Verdict.not(picture.quorum().words())
-                            : switch (DataComparison.of(seen, picture)) {
+                    health -> health.quorum().healthy() < atLeast
+                            ? Verdict.not(health.quorum().words())
+                            : switch (DataComparison.of(seen, health)) {
                                 case DataComparison.Equal equal -> Verdict.holds(equal.words());
                                 case DataComparison.Open(var why) -> Verdict.not(why);
                                 case DataComparison.Different different ->
@@ -201,17 +201,14 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, picture -> {
-                if (picture.member(member).isEmpty()) {
-                    return Verdict.never("member " + member + " is no longer in the cluster");
-                }
-                if (picture.agreeing().isEmpty()) {
+            return Looking.withMember(seen, member, (health, found) -> {
+                if (health.agreeing().isEmpty()) {
                     return Verdict.not("I see no majority with the same data");
                 }
-                return picture.agreeing().contains(member)
-                        ? Verdict.never(Looking.name(picture, member) + " holds the same data as the majority")
-                        : Verdict.holds(picture.agreeing().size() + " voters hold the same data, and "
-                                + Looking.name(picture, member) + " is not one of them");
+                return health.agreeing().contains(member)
+                        ? Verdict.never(found.where() + " holds the same data as the majority")
+                        : Verdict.holds(health.agreeing().size() + " voters hold the same data, and " + found.where()
+                                + " is not one of them");
             });
         }
     }
@@ -226,7 +223,7 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.isCorrupt()
+                    health -> health.isCorrupt()
                             ? Verdict.not("the CORRUPT alarm is raised")
                             : Verdict.holds("there is no CORRUPT alarm"));
         }
@@ -253,10 +250,6 @@ public sealed interface DataCheck extends Check {
                                     ? "its full database refuses writes"
                                     : "a test write succeeded"));
         }
-    }
-
-    private static Verdict unread(Address host) {
-        return Verdict.not("I cannot read the revision of the data on " + host + " right now");
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-/// Data that a look collects only when a check asks for it, because it puts load on the hosts or members.
+/// Data that an observation collects only when a check asks for it, because it puts load on the hosts or members.
 public enum Detail {
     /// How far the data of a stopped member goes: the end of its log and the revision of its database.
     STORED_DATA,
@@ -19,10 +19,11 @@ public enum Detail {
     KEY_HISTORY,
     /// What explains a member that is down: its log, its host's disk and memory, certificates, the peer ports.
     CAUSES,
-    /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each visit
-    /// to its peer port as a rejected connection, so this is not for every minute.
+    /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each
+    /// connection to its peer port as a rejected connection, so this is not for every minute.
     CERTIFICATES,
-    /// VITALS, and a trial of the files, the program and the settings that each running member's next start would read.
+    /// VITALS, and a preflight check of the files, the program and the settings that each running member's next
+    /// start would read.
     NEXT_START,
     /// NEXT_START for somebody who is about to stop a member. It waits longer, may start a container to try an image,
     /// and reads the databases if an upgrade depends on them.

@@ -14,7 +14,7 @@ import java.util.Set;
 /// Everything that the engine must know about an action to run it. It is neither stored nor hashed.
 ///
 /// - `quorum`: what the guard checks before it
-/// - `explains`: the differences between two looks that do not stop a run once the action has begun
+/// - `explains`: the differences between two observations that do not stop a run once the action has begun
 /// - `needs`: what is tried before anything changes
 public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fact> explains, List<Need> needs) {
     public Effects {
@@ -34,7 +34,7 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         record Host(Address address) implements Via {}
     }
 
-    /// What the time for the action, or for its proof, depends on.
+    /// What the time for the action, or for the check after it, depends on.
     public enum Pace {
         /// Takes a moment, whatever the size of the database.
         PROMPT,
@@ -99,19 +99,25 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of a call to the leader that changes the cluster.
-    static Effects ofCall(Change quorum, Set<Fact> explains, Need... needs) {
-        return new Effects(quorum, new Via.Leader(), Pace.PROMPT, new Lifecycle.Untouched(), explains, List.of(needs));
+    static Effects ofCall(Change quorum, Fact... explains) {
+        return ofApi(quorum, new Via.Leader(), Pace.PROMPT, new Need.Administration())
+                .explaining(explains);
+    }
+
+    /// The effects of adding a member.
+    static Effects ofAdd(Change quorum, Url peerUrl) {
+        Need[] needs = {new Need.Administration(), new Need.Newcomer(peerUrl), new Need.NoAlarm(Alarm.Kind.CORRUPT)};
+        return ofApi(quorum, new Via.Leader(), Pace.PROMPT, needs).explaining(new Fact.MemberAt(peerUrl));
+    }
+
+    /// The effects of an action that touches no host.
+    static Effects ofApi(Change quorum, Via via, Pace pace, Need... needs) {
+        return new Effects(quorum, via, pace, new Lifecycle.Untouched(), Set.of(), List.of(needs));
     }
 
     /// The effects of a call that works through the database of the member at this endpoint.
     static Effects ofDatabase(Url endpoint, Pace pace) {
-        return new Effects(
-                new Change.None(),
-                new Via.Endpoint(endpoint),
-                pace,
-                new Lifecycle.Untouched(),
-                Set.of(),
-                List.of(new Need.Administration()));
+        return ofApi(new Change.None(), new Via.Endpoint(endpoint), pace, new Need.Administration());
     }
 
     /// The effects of a command that changes files on a host, and neither a process nor the quorum.

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// A check on a host, evaluated from a look over SSH.
+/// A check on a host, evaluated from an observation over SSH.
 public sealed interface HostCheck extends Check {
     /// The unit is masked and no process of it runs.
     record Fenced(Address host, String unit) implements HostCheck {
@@ -215,8 +215,7 @@ public sealed interface HostCheck extends Check {
             keys.addAll(found.environment().keySet());
             keys.removeIf(key ->
                     Objects.equals(environment.get(key), found.environment().get(key)));
-            var key = keys.getFirst();
-            return key + " differs";
+            return keys.getFirst() + " differs";
         }
     }
 
@@ -230,11 +229,8 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
-                    seen,
-                    picture -> picture.withPeerUrl(peerUrl)
-                            .map(member -> Looking.atData(seen, host, data -> rejoins(seen, data, member)))
-                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
+            return Looking.withMemberAt(
+                    seen, peerUrl, (_, member) -> Looking.atData(seen, host, data -> rejoins(seen, data, member)));
         }
 
         private Verdict rejoins(ClusterState seen, HostView.DataDirectory data, Member member) {
@@ -267,9 +263,7 @@ public sealed interface HostCheck extends Check {
             return Looking.atUnit(
                     seen,
                     host,
-                    found -> found.startsAtBoot() == enabled
-                            ? Verdict.holds(unit + " is " + found.enablement())
-                            : Verdict.not(unit + " is " + found.enablement()));
+                    found -> Looking.holdsIf(found.startsAtBoot() == enabled, unit + " is " + found.enablement()));
         }
     }
 
@@ -285,8 +279,7 @@ public sealed interface HostCheck extends Check {
             return Looking.atUnit(seen, host, unit -> {
                 var found =
                         unit.rivals().stream().anyMatch(rival -> rival.path().equals(path));
-                var words = path + (found ? " is there" : " is not there");
-                return found == present ? Verdict.holds(words) : Verdict.not(words);
+                return Looking.holdsIf(found == present, path + (found ? " is there" : " is not there"));
             });
         }
     }

@@ -6,10 +6,13 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Helpers that apply a check to the health, a unit or a data directory, or explain why the look lacks that part.
+/// Helpers that apply a check to the health, a unit or a data directory, or explain why the observation lacks that
+/// part.
 final class Looking {
     private Looking() {}
 
@@ -20,6 +23,35 @@ final class Looking {
                 Verdict.not("no endpoint can read from a quorum (" + String.join("; ", findings) + ")");
             case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
+    }
+
+    /// Asks about the member with this peer URL. The check can never hold without it.
+    static Verdict withMemberAt(
+            ClusterState seen, Url peerUrl, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
+        return clearly(
+                seen,
+                health -> health.withPeerUrl(peerUrl)
+                        .map(member -> question.apply(health, member))
+                        .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
+    }
+
+    /// Asks about the member with this id. The check can never hold without it.
+    static Verdict withMember(
+            ClusterState seen, MemberId id, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
+        return clearly(
+                seen,
+                health -> health.member(id)
+                        .map(member -> question.apply(health, member))
+                        .orElse(Verdict.never("member " + id + " is no longer in the cluster")));
+    }
+
+    /// `state` says what was observed, which is the evidence as well as the reason.
+    static Verdict holdsIf(boolean condition, String state) {
+        return condition ? Verdict.holds(state) : Verdict.not(state);
+    }
+
+    static Verdict unreadRevision(Address host) {
+        return Verdict.not("I cannot read the revision of the data on " + host + " right now");
     }
 
     /// People know a member by its host.

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /// What will be done, as a value. Two plans are the same if and only if their canonical texts are equal. The Digest
 /// that people approve is the hash of that text.
 ///
-/// - `observedAt`: the start of the look that the plan was made from; `fingerprint`: what that look showed
+/// - `observedAt`: the start of the observation that the plan was made from; `fingerprint`: what that observation
+///   showed
 /// - `start`: who votes and who is healthy before the first step
 /// - `focus`: the hosts that the plan works on
 /// - `typedRemarks`: what the approver must know and the steps do not show
@@ -188,7 +189,7 @@ public record Plan(
         return steps.stream().anyMatch(step -> step.after() instanceof CertificateCheck);
     }
 
-    /// Whether the plan only removes what an earlier one left, so that its ask can be planned afterwards.
+    /// Whether the plan only removes what an earlier one left, so that its request can be planned afterwards.
     public boolean onlyClears() {
         return steps.getLast().after() instanceof HostCheck.Cleared;
     }

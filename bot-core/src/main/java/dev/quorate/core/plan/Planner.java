@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import java.util.Optional;
 
-/// Tells what the bot would answer to a command. It changes nothing, but may read facts that the look lacks.
+/// Tells what the bot would answer to a command. It changes nothing, but may read facts that the observation lacks.
 public interface Planner {
     /// Leaves every command unchecked.
     Planner NONE = (_, _) -> Optional.empty();

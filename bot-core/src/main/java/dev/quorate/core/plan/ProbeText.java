@@ -25,11 +25,6 @@ final class ProbeText {
         };
     }
 
-    /// `why` is the host's own clause, which names the file.
-    static Readiness.Obstacle obstacle(Probe probe, String why) {
-        return new Readiness.Obstacle("On " + probe.host() + ", " + why + ".", cure(probe));
-    }
-
     static String cure(Probe probe) {
         return switch (probe) {
             case Probe.Reload(var host) -> "Make `systemctl daemon-reload` work on " + host + ".";

@@ -1,11 +1,12 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Remedy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What the trial of a plan's needs has shown.
+/// The result of a plan's preflight checks.
 ///
 /// - `tried`: the kinds of needs that were met, as nouns
 /// - `untried`: what could not be tried, as whole sentences
@@ -56,9 +57,7 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
                     ? Optional.empty()
                     : Optional.of(Remark.of(Remark.Kind.NOTE, String.join(" ", untried)));
         }
-        var all = tried.size() == 1
-                ? tried.getFirst()
-                : String.join(", ", tried.subList(0, tried.size() - 1)) + " and " + tried.getLast();
-        return Optional.of(Remark.of(Remark.Kind.READY, ("I tried " + all + ". " + String.join(" ", untried)).strip()));
+        var words = "I tried " + Amounts.list(tried) + ". " + String.join(" ", untried);
+        return Optional.of(Remark.of(Remark.Kind.READY, words.strip()));
     }
 }

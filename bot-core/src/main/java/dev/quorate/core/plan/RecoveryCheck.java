@@ -62,19 +62,19 @@ public sealed interface RecoveryCheck extends Check {
                 case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
                 case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->
                     Verdict.never(host + " no longer shows data that the cluster lacks: " + copies.words(host));
-                case Copies.Unread _ -> unread(host);
+                case Copies.Unread _ -> Looking.unreadRevision(host);
             };
         }
 
         private Verdict byFiles(ClusterState seen) {
             var own = read(seen, host);
             if (own.isEmpty()) {
-                return unread(host);
+                return Looking.unreadRevision(host);
             }
             for (var other : others) {
                 var found = read(seen, other);
                 if (found.isEmpty()) {
-                    return unread(other);
+                    return Looking.unreadRevision(other);
                 }
                 if (endsAlike(own.get(), found.get())) {
                     return Verdict.never(other + " has the same data as " + host + " now");
@@ -96,10 +96,6 @@ public sealed interface RecoveryCheck extends Check {
                     && own.database()
                             .flatMap(DatabaseEnd::newest)
                             .equals(other.database().flatMap(DatabaseEnd::newest));
-        }
-
-        private static Verdict unread(Address host) {
-            return Verdict.not("I cannot read the revision of the data on " + host + " right now");
         }
     }
 
@@ -147,17 +143,10 @@ public sealed interface RecoveryCheck extends Check {
             return Looking.atUnit(
                     seen,
                     host,
-                    unit -> unit.running() && unit.activeState().equals("active") && isHidden(seen)
+                    unit -> unit.running() && unit.activeState().equals("active") && seen.mayListenAt(host)
                             ? Verdict.holds(unit.name() + " is active, but etcd does not answer me")
                             : Verdict.not(host + " does not answer yet; " + unit.name() + " is " + unit.activeState()
                                     + " (" + unit.subState() + ")"));
-        }
-
-        private boolean isHidden(ClusterState seen) {
-            return seen.endpoints().stream()
-                    .anyMatch(view -> view.endpoint().address().equals(host)
-                            && view instanceof EndpointView.Silent silent
-                            && silent.kind() != EndpointView.Silence.REFUSED);
         }
     }
 
@@ -187,7 +176,7 @@ public sealed interface RecoveryCheck extends Check {
                     .filter(view -> view.endpoint().address().equals(host))
                     .findFirst()
                     .map(view -> switch (view) {
-                        case EndpointView.Answered answered -> answered.reading() instanceof EndpointView.Current;
+                        case EndpointView.Answered answered -> answered.isServing();
                         case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.DENIED;
                     })
                     .orElseGet(() ->

@@ -17,7 +17,7 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         CAUSE("Cause: "),
         /// What the bot would advise in place of the plan. It is shown at the top of the card.
         MILDER("Milder cure: "),
-        /// Who has denied the same ask. It quotes people, and is the first thing on the card.
+        /// Who has denied the same request. It quotes people, and is the first thing on the card.
         DENIED("Denied before: "),
         /// It is repeated when the run is done.
         AFTERWARDS("Afterwards: "),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// host, and empty if the host does not tell. `healthy` is how many voters were healthy then.
 public sealed interface RestartCheck extends Check {
     /// The host was tried just now, and it and the cluster are as planned. This package cannot see the detectors, so
-    /// the engine asks them what the trial means, among its guards.
+    /// the engine asks them what the preflight check means, among its guards.
     record ComesBack(Address host, String version, int healthy) implements RestartCheck {
         @Override
         public String words() {

@@ -3,7 +3,8 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.ClusterState;
 import java.util.Set;
 
-/// One operation: turns an ask and a look into a Plan or a Refusal. It is pure: no I/O, no clock, no logging.
+/// One operation: turns a request and an observation into a Plan or a Refusal. It is pure: no I/O, no clock, no
+/// logging.
 public interface Runbook {
     /// Its name in records and plans: `replace-member`.
     String name();
@@ -14,7 +15,7 @@ public interface Runbook {
     /// One line for help.
     String summary();
 
-    /// The details that planning needs in addition to those in every look.
+    /// The details that planning needs in addition to those in every observation.
     default Set<Detail> details() {
         return Set.of();
     }

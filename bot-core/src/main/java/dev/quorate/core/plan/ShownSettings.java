@@ -3,9 +3,9 @@ package dev.quorate.core.plan;
 import java.util.ArrayList;
 import java.util.regex.Pattern;
 
-/// Renders a settings file so that everybody in a room may read it. If etcd has its own configuration file, ours is a
-/// copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out. The
-/// record has the full file, and its SHA-256 after the step.
+/// Renders a settings file so that everybody in a room may read it. If etcd has its own configuration file, ours is
+/// a copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out.
+/// The audit record has the full file, and its SHA-256 after the step.
 final class ShownSettings {
     /// Matches what a plan sets: the variables in a file that is entirely ours, and a member's bootstrap keys.
     private static final Pattern OURS =

@@ -95,8 +95,8 @@ public sealed interface SpaceCheck extends Check {
         }
     }
 
-    /// The member has removed the history before this revision. No look shows when it has finished, so only etcd's
-    /// answer proves it. Without one the call is repeated, which changes nothing.
+    /// The member has removed the history before this revision. No observation shows when it has finished, so only
+    /// etcd's answer proves it. Without one the call is repeated, which changes nothing.
     record Compacted(MemberId member, long revision) implements SpaceCheck {
         @Override
         public String words() {
@@ -145,7 +145,7 @@ public sealed interface SpaceCheck extends Check {
     }
 
     /// The learner has caught up, and has had time for the compactions that it replayed. They run in the background,
-    /// and no look shows their end.
+    /// and no observation shows their end.
     record Replayed(Url peerUrl) implements SpaceCheck {
         @Override
         public String words() {
@@ -174,11 +174,10 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return Looking.withMemberAt(
                     seen,
-                    health -> health.withPeerUrl(peerUrl)
-                            .map(member -> whileServing(seen, member.id(), own -> on(own, health.leader())))
-                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
+                    peerUrl,
+                    (health, member) -> whileServing(seen, member.id(), own -> on(own, health.leader())));
         }
 
         private Verdict on(MemberDatabase own, MemberId leader) {
@@ -218,7 +217,7 @@ public sealed interface SpaceCheck extends Check {
     record TakesWrites(int voters) implements SpaceCheck {
         @Override
         public String words() {
-            return "a test write succeeds on " + voters + (voters == 1 ? " voter" : " voters");
+            return "a test write succeeds on " + Amounts.count(voters, "voter");
         }
 
         @Override

@@ -16,7 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides what to ask the hosts so that the steps of a plan can finish, and what their answers mean. Pure.
+/// The preflight checks of a plan. Decides what to ask the hosts so that the steps of a plan can finish, and what
+/// their answers mean. Pure.
 public final class Trial {
     private final Plan plan;
     private final ClusterState seen;
@@ -74,10 +75,11 @@ public final class Trial {
         var obstacles = new ArrayList<Readiness.Obstacle>();
         var tried = new ArrayList<String>();
         var untried = new ArrayList<String>();
-        rights.flatMap(Trial::denial)
-                .ifPresent(why -> obstacles.add(new Readiness.Obstacle(
-                        "etcd does not let me change its members: " + why + ".",
-                        "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
+        if (rights.orElse(null) instanceof Probe.Result.Unmet(var why)) {
+            obstacles.add(new Readiness.Obstacle(
+                    "etcd does not let me change its members: " + why + ".",
+                    "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration."));
+        }
         damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
                 "The snapshot " + snapshot.path() + " is damaged: it does not match its checksum.",
                 "Put a good copy of that file back, or name an older snapshot.")));
@@ -86,7 +88,10 @@ public final class Trial {
                 .forEach(probe -> Optional.ofNullable(results.get(probe)).ifPresent(result -> {
                     switch (result) {
                         case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.kind(probe));
-                        case Probe.Result.Unmet(var why) -> obstacles.add(ProbeText.obstacle(probe, why));
+                        // `why` is the host's own clause, which names the file.
+                        case Probe.Result.Unmet(var why) ->
+                            obstacles.add(new Readiness.Obstacle(
+                                    "On " + probe.host() + ", " + why + ".", ProbeText.cure(probe)));
                         case Probe.Result.Untried(var why) ->
                             untried.add("I could not try " + ProbeText.kind(probe) + " on " + probe.host() + ": " + why
                                     + ".");
@@ -112,10 +117,6 @@ public final class Trial {
             paths.untried(results).ifPresent(untried::add);
         }
         return new Readiness(obstacles, tried, untried);
-    }
-
-    private static Optional<String> denial(Probe.Result rights) {
-        return rights instanceof Probe.Result.Unmet(var why) ? Optional.of(why) : Optional.empty();
     }
 
     private Stream<Probe> ofSteps() {

@@ -1,6 +1,6 @@
 package dev.quorate.core.plan;
 
-/// The result of a check: it holds, with the proof, or does not hold yet, with the reason. Both texts are whole
+/// The result of a check: it holds, with the evidence, or does not hold yet, with the reason. Both texts are whole
 /// clauses for people. `hopeless` means that waiting longer will not help.
 public sealed interface Verdict {
     record Holds(String proof) implements Verdict {}

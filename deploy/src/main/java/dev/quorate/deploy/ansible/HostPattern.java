@@ -15,7 +15,7 @@ record HostPattern(List<String> names, OptionalInt port) {
     private static final Pattern RANGE =
             Pattern.compile("\\[(?:(\\d{0,9}):(\\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\\d{0,5}))?]");
 
-    /// `where` begins a complaint.
+    /// `where` begins an error message.
     static HostPattern of(String text, String where) throws BadInventory {
         if (text.length() > LONGEST) {
             throw new BadInventory(where + ": a host's name is longer than " + LONGEST + " characters. Correct it.");

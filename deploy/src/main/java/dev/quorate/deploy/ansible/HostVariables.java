@@ -59,7 +59,7 @@ final class HostVariables {
         return node;
     }
 
-    /// The resolution of one variable. A complaint quotes names and never a value, which may be a secret.
+    /// The resolution of one variable. An error message quotes names and never a value, which may be a secret.
     private final class Lookup {
         private final String variable;
         private final String instead;

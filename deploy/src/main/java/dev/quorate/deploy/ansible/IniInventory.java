@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Reads an inventory in Ansible's INI. A complaint names the line and does not quote it, because it may hold a
+/// Reads an inventory in Ansible's INI. An error message names the line and does not quote it, because it may hold a
 /// password.
 final class IniInventory {
     private static final Pattern SECTION = Pattern.compile("\\[([^:\\]\\s]++)(?::(\\w++))?]\\s*+(?:[#;].*+)?");

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Settings of etcd that stand in no service of systemd: its own configuration file, a static pod, a quadlet, a
-/// script.
+/// Reads the settings of etcd in files other than systemd units: its own configuration file, a static pod, a
+/// quadlet, a script.
 record OtherForms(String label) {
 
     Optional<Read> in(JsonNode root) {

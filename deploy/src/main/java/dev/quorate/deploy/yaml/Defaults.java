@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// Merges one section under each of several others, whatever its keys mean. Sections are merged key by key. A value or
 /// a list replaces the default as a whole, and `none` removes it. Every value keeps its own line.
 public final class Defaults {
-    /// Follows the key path in a complaint about an inherited value.
+    /// An error message has this after the key path, if the value was inherited from `defaults`.
     static final String MARK = " (from defaults)";
 
     private static final Pattern INHERITED_PATH = Pattern.compile(": \\S+" + Pattern.quote(MARK));
@@ -19,7 +19,7 @@ public final class Defaults {
             return entries;
         }
         var keys = new LinkedHashMap<String, Node.Key>();
-        written.byName()
+        written.keys()
                 .forEach((name, at) -> keys.put(name, new Node.Key(at.line(), merged(at.value(), defaults.node()))));
         return new YamlField(
                 entries.file(),
@@ -30,7 +30,7 @@ public final class Defaults {
                 false);
     }
 
-    /// Returns a text that is the same for one wrong default, whichever entry has inherited it.
+    /// Removes the key path from an error about an inherited value, so that one wrong default is reported only once.
     public static String withoutHeir(String complaint) {
         return INHERITED_PATH.matcher(complaint).replaceFirst("");
     }
@@ -48,9 +48,9 @@ public final class Defaults {
     }
 
     private static Node merged(Node.Keys own, Node.Keys defaults) {
-        var keys = new LinkedHashMap<>(own.byName());
-        defaults.byName()
-                .forEach((key, standard) -> own.byName().keySet().stream()
+        var keys = new LinkedHashMap<>(own.keys());
+        defaults.keys()
+                .forEach((key, standard) -> own.keys().keySet().stream()
                         .filter(key::equalsIgnoreCase)
                         .findFirst()
                         .ifPresentOrElse(

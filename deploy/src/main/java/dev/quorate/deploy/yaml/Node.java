@@ -2,7 +2,6 @@ package dev.quorate.deploy.yaml;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /// A YAML value with its line number. Scalars stay text, because an 18-digit ID is not a number.
@@ -22,10 +21,6 @@ sealed interface Node {
     record Keys(int line, SequencedMap<String, Key> keys) implements Node {
         public Keys {
             keys = new LinkedHashMap<>(keys);
-        }
-
-        Map<String, Key> byName() {
-            return keys;
         }
     }
 

@@ -26,7 +26,7 @@ public record SecretFile(Path path) {
     private static final Path NONE = Path.of("/dev/null");
 
     public static SecretFile at(YamlField field, String example) {
-        return new SecretFile(field.orElse(() -> secret(field, readable(field, example)), NONE));
+        return new SecretFile(field.orElse(() -> requirePrivate(field, readable(field, example)), NONE));
     }
 
     /// Checks that a file that is not a secret exists and is readable.
@@ -69,21 +69,17 @@ public record SecretFile(Path path) {
         return path;
     }
 
-    private static Path secret(YamlField field, Path path) {
-        if (!isSystemdCredential(path)) {
-            requirePrivate(field, path);
+    private static Path requirePrivate(YamlField field, Path path) {
+        if (isSystemdCredential(path)) {
+            return path;
         }
-        return path;
-    }
-
-    private static void requirePrivate(YamlField field, Path path) {
         try {
             var mode = (int) Files.getAttribute(path, "unix:mode");
             if (KubeletVolume.holds(path)) {
                 if ((mode & OTHERS) != 0) {
                     throw field.wrong("every user of the pod can read " + path + POD_ADVICE);
                 }
-                return;
+                return path;
             }
             if ((mode & GROUP_AND_OTHERS_READ) != 0) {
                 throw field.wrong("group or others can read " + path + "; run chmod 600 " + path);
@@ -92,6 +88,7 @@ public record SecretFile(Path path) {
                     && !(ourselves().equals(0) && Files.getOwner(path).getName().equals(SERVICE_USER))) {
                 throw field.wrong(path + " belongs to " + Files.getOwner(path).getName() + ownerAdvice());
             }
+            return path;
         } catch (IOException e) {
             throw field.wrong("owner and mode of " + path + " cannot be read; put it on a local file system");
         }

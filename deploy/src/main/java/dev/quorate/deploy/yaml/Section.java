@@ -19,7 +19,7 @@ public record Section(YamlField self, SequencedMap<String, YamlField> values, bo
                 .orElse(standard);
     }
 
-    /// Returns the value, or throws a complaint with an example of it.
+    /// Returns the value, or throws an error with an example of it.
     public YamlField need(String key, String example) {
         return find(key).orElseThrow(() -> lacks("the key " + key + " is missing; write " + key + ": " + example));
     }

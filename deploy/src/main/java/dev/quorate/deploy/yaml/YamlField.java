@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// One value in the file and its key path, such as `people.alice.groups` in line 12. Each accessor returns a typed
-/// value or throws a complaint that says what to write.
+/// value or throws an error that says what to write.
 ///
 /// - `inherited`: whether the value comes from `defaults`; `line` is then the line there
 public record YamlField(Path file, String keyPath, int line, Node node, Mistakes mistakes, boolean inherited) {
@@ -74,7 +74,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     public Section section(String wanted) {
         var values = new LinkedHashMap<String, YamlField>();
         switch (node) {
-            case Node.Keys keys -> keys.byName().forEach((key, at) -> values.put(key, below(key, at)));
+            case Node.Keys keys -> keys.keys().forEach((key, at) -> values.put(key, below(key, at)));
             case Node.Scalar(_, _, var blank) when blank -> {}
             case Node.Scalar _, Node.Items _ -> throw wrong("expected a section; write " + wanted);
         }
@@ -84,7 +84,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     /// Returns the value of one key below, ignoring letter case and all other keys.
     public Optional<YamlField> find(String key) {
         return node instanceof Node.Keys keys
-                ? keys.byName().entrySet().stream()
+                ? keys.keys().entrySet().stream()
                         .filter(one -> one.getKey().equalsIgnoreCase(key))
                         .map(one -> below(one.getKey(), one.getValue()))
                         .findFirst()

@@ -21,7 +21,7 @@ final class YamlText {
         this.parser = new YAMLFactory().createParser(text);
     }
 
-    /// `name` is the file's name in complaints.
+    /// `name` is the file's name in error messages.
     static Node read(String name, String text) {
         refuseControlCharacters(name, text);
         SavedText.pasted(text).ifPresent(flaw -> {
