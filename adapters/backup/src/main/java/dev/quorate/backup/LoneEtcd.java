@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
 /// would serve every secret of the cluster to every user of this machine.
-record LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
+record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Brake brake) {
     private static final String NAME = "drill";
 
     /// etcd takes `host:port` for the name of a socket file in its working directory.
@@ -30,7 +30,7 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
     /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
     Scratch.Running restore(Path snapshot) throws IOException {
         return scratch.start(
-                kit.restorer(),
+                toolset.restorer(),
                 withIdentity("snapshot", "restore", snapshot.toAbsolutePath().toString()));
     }
 
@@ -50,7 +50,7 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
 
     Scratch.Running start(long bytes) throws IOException {
         return scratch.start(
-                kit.etcd(),
+                toolset.etcd(),
                 withIdentity(
                         "--listen-client-urls=" + CLIENT,
                         "--advertise-client-urls=" + CLIENT,
@@ -110,7 +110,7 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
 
     private Optional<JsonNode> ask(String within, String... words) throws IOException, InterruptedException {
         var call = scratch.start(
-                kit.etcdctl(),
+                toolset.etcdctl(),
                 Stream.concat(
                                 Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within),
                                 Stream.of(words))

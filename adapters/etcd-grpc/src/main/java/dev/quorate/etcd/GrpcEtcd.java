@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every observation and call has a connection of its
-/// own. Only brief observations reuse theirs.
+/// own. Only polls reuse theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final CallThreads calling;
     private final Dialer dialer;

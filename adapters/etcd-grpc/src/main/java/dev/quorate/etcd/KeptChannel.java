@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A connection that is reused for brief observations, with its login. One caller uses it at a time.
+/// A connection that is reused for polls, with its login. One caller uses it at a time.
 final class KeptChannel {
     /// A proxy keeps the connection open across a restore, after which a member waits forever to check an old token.
     private static final int GLANCES_BEFORE_TOKEN_CHECK = 3;

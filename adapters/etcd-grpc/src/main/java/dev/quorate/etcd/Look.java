@@ -38,7 +38,7 @@ final class Look {
     /// A member that has a quorum reads from it in less.
     private static final Duration QUORUM_READ = Duration.ofMillis(200);
 
-    /// A connection that has timed out gets a third of the next brief observation to show that it lives.
+    /// A connection that has timed out gets a third of the next poll to show that it lives.
     private static final int SHARE_AFTER_TIMEOUT = 3;
 
     private final Dialer dialer;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A jetcd client on one endpoint, logged in, for one piece of work with one deadline.
-record Session(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> detour)
+record Session(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> tunnel)
         implements AutoCloseable {
     private static final Duration GRACE = Duration.ofMillis(250);
 
@@ -31,10 +31,10 @@ record Session(Client client, Deadline deadline, ClientInterceptor login, Option
         var deadline = Waits.deadline(within);
         var login = logins.fresh(endpoint, within.compareTo(LONGEST_LOGIN) < 0 ? within : LONGEST_LOGIN)
                 .onEachCall();
-        var detour = dialer.detour(endpoint, within);
+        var tunnel = dialer.detour(endpoint, within);
         // The first interceptor is the last to see a call.
-        var interceptors = List.of(into(detour, deadline), login);
-        return new Session(dialer.client(endpoint, within, interceptors), deadline, login, detour);
+        var interceptors = List.of(into(tunnel, deadline), login);
+        return new Session(dialer.client(endpoint, within, interceptors), deadline, login, tunnel);
     }
 
     Cluster cluster() {
@@ -49,16 +49,16 @@ record Session(Client client, Deadline deadline, ClientInterceptor login, Option
     @Override
     public void close() {
         client.close();
-        detour.ifPresent(ManagedChannel::shutdownNow);
+        tunnel.ifPresent(ManagedChannel::shutdownNow);
     }
 
     /// Sets the deadline on each call. Behind a tunnel, jetcd's own channel gets no call, and so never connects.
-    private static ClientInterceptor into(Optional<ManagedChannel> detour, Deadline deadline) {
+    private static ClientInterceptor into(Optional<ManagedChannel> tunnel, Deadline deadline) {
         return new ClientInterceptor() {
             @Override
             public <Q, A> ClientCall<Q, A> interceptCall(
                     MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return (detour.isPresent() ? detour.get() : next).newCall(method, options.withDeadline(deadline));
+                return (tunnel.isPresent() ? tunnel.get() : next).newCall(method, options.withDeadline(deadline));
             }
         };
     }

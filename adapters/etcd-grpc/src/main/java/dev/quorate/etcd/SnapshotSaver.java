@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 record SnapshotSaver(SnapshotDirectory snapshotDirectory, Dialer dialer, Clock clock) {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
-    /// Saves a snapshot. `still` is the longest time without new data; `transfer` is notified of the progress.
+    /// Saves a snapshot. Gives up if no data arrives for `stallTimeout`, and tells `transfer` the progress.
     Outcome save(String fileName, Session session, Url via, Duration still, SnapshotReader.Transfer transfer)
             throws InterruptedException {
         if (!SnapshotDirectory.isName(fileName)) {

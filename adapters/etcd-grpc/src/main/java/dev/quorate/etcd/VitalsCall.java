@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 
 /// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
 record VitalsCall(
-        EtcdAccess access, Trust trust, RootCheck rootCheck, ContentsCall contents, CallThreads calling, Clock clock) {
+        EtcdAccess access, Trust trust, RootCheck rootCheck, ContentsCall contents, CallThreads executor, Clock clock) {
 
     Vitals at(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = Waits.deadline(within);
@@ -59,7 +59,7 @@ record VitalsCall(
     /// etcd asks for no login here.
     private Optional<Metrics> metrics(Url endpoint, Duration within) throws InterruptedException {
         try (var http =
-                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
+                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
             var text = http.getLong("/metrics").body();
             return Metrics.parse(clock.now(), text);
         } catch (IOException | Trust.Unusable _) {
@@ -70,7 +70,7 @@ record VitalsCall(
     /// Asks what Patroni asks first. A gateway that wants a login is there too.
     private Optional<Boolean> gateway(Url endpoint, Duration within) throws InterruptedException {
         try (var http =
-                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
+                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), executor.threads(), within)) {
             return Optional.of(
                     http.send("POST", "/v3/cluster/member/list", "{}").status() != 404);
         } catch (IOException | Trust.Unusable _) {
@@ -79,7 +79,7 @@ record VitalsCall(
     }
 
     private <T> Future<Optional<T>> begin(boolean wanted, Callable<Optional<T>> part) {
-        return calling.threads().submit(() -> wanted ? part.call() : Optional.<T>empty());
+        return executor.threads().submit(() -> wanted ? part.call() : Optional.<T>empty());
     }
 
     private static <T> Optional<T> result(Future<Optional<T>> part, Deadline deadline) {

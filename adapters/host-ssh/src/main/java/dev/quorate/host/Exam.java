@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the costly details of a host in one run of examine.sh, for the unit and files that an observation found.
+/// Reads the costly diagnostics of a host in one run of examine.sh, for the unit and files that an observation found.
 record Exam(HostView.Reached host, Redaction redaction) {
     private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
     private static final String PLAIN_PATH = "/[\\w./@:+-]{1,300}";

@@ -47,7 +47,7 @@ record HostActions(Redaction redaction, String walDirectory) {
                         action.host() + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " before the answer came")));
             case Answer.Exited exited -> {
                 var split = SplitOutput.of(exited);
-                yield new Visited(outcome(action, link, split.act()), split.look(), exited.took());
+                yield new Visited(outcome(action, link, split.act()), split.observation(), exited.took());
             }
         };
     }
@@ -57,7 +57,7 @@ record HostActions(Redaction redaction, String walDirectory) {
     }
 
     /// The outcome of an action, and the output of the observation after it.
-    record Visited(Outcome outcome, String look, Duration took) {}
+    record Visited(Outcome outcome, String observation, Duration took) {}
 
     /// Validates the values once more just before sending, although they are typed and come from our own
     /// observations.

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// - `directory`: the data directory
 /// - `walDirectory`: empty if the log is in the data directory
-record Logs(Redaction redaction, SshConnection link, String directory, String walDirectory, Deadline deadline) {
+record Logs(Redaction redaction, SshConnection connection, String directory, String walDirectory, Deadline deadline) {
     private static final Logger LOG = LoggerFactory.getLogger(Logs.class);
 
     /// As a number of files: all that the next start would read.
@@ -79,10 +79,10 @@ record Logs(Redaction redaction, SshConnection link, String directory, String wa
     }
 
     /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.
-    static Optional<DatabaseEnd> database(SshConnection link, String file, Deadline deadline) {
+    static Optional<DatabaseEnd> database(SshConnection connection, String file, Deadline deadline) {
         var stream = new LogStream();
         var command = Command.of(Script.DATABASE_END, file).withInput(stream.questions());
-        return ScriptArguments.isPath(file) && link.run(command, stream, deadline) instanceof Answer.Exited
+        return ScriptArguments.isPath(file) && connection.run(command, stream, deadline) instanceof Answer.Exited
                 ? stream.database()
                 : Optional.empty();
     }
@@ -124,12 +124,12 @@ record Logs(Redaction redaction, SshConnection link, String directory, String wa
     private Answer runScript(LogStream stream, String... arguments) {
         var all = Stream.concat(Stream.of(directory), Stream.of(arguments)).toArray(String[]::new);
         var command = Command.of(Script.LOG_END, all).withInput(stream.questions());
-        return link.run(command.withLogIn(walDirectory), stream, deadline);
+        return connection.run(command.withLogIn(walDirectory), stream, deadline);
     }
 
     private Attempt ended(LogStream stream, Answer.Exited exited, Address host) {
         if (!stream.begun()) {
-            return notRead(host + ": sudo without a password does not work for " + link.user()
+            return notRead(host + ": sudo without a password does not work for " + connection.user()
                     + redaction.aside(exited.err()) + ". Allow it in /etc/sudoers.d.");
         }
         return switch (exited.status()) {

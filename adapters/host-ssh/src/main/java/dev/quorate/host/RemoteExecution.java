@@ -22,7 +22,7 @@ final class RemoteExecution {
     private static final int MOST_COMPLAINT = 64 * 1024;
 
     /// On a broken network the kernel resends our start signal until we disconnect. So we disconnect unless the
-    /// action confirms its start in time. The signal is sent within 8 s of the lease check (Link), so with this
+    /// action confirms its start in time. The signal is sent within 8 s of the lease check, so with this
     /// extra second the action starts within 9 s. Another bot acts 10 s after that check at the earliest.
     private static final Duration ON_ITS_WAY = Duration.ofSeconds(1);
 

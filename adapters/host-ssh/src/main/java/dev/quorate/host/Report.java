@@ -46,7 +46,7 @@ record Report(List<Pair> pairs) {
                 .toList();
     }
 
-    /// Returns `section`, or a report without pairs.
+    /// Returns the section, or a report without pairs if there is none.
     Report sectionOrEmpty(String key, String value) {
         return section(key, value).orElseGet(() -> new Report(List.of()));
     }

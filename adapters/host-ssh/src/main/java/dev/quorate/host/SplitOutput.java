@@ -2,7 +2,7 @@ package dev.quorate.host;
 
 /// Splits the output of an action and the observation after it. The action's output contains no NUL and is followed
 /// by its exit status between two NULs, so an unfinished observation does not affect the action's result.
-record SplitOutput(Answer.Exited act, String look) {
+record SplitOutput(Answer.Exited act, String observation) {
     static SplitOutput of(Answer.Exited exited) {
         var out = exited.out();
         var before = out.indexOf('\0');

@@ -60,7 +60,7 @@ final class SshConnection implements IdleConnections.Connection, AutoCloseable {
         return run(command, _ -> {}, deadline);
     }
 
-    /// Runs a command whose output is too long for an `Answer`: `reader` reads stdout as it arrives.
+    /// Runs a command whose output is too long for an [Answer]: `reader` reads stdout as it arrives.
     Answer run(Command command, StreamDrainer.Condition sip, Deadline deadline) {
         var sending = deadline.orSooner(SOON);
         if (!enter(sending)) {

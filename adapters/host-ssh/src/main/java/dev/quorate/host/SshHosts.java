@@ -46,7 +46,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final SshSettings settings;
     private final Map<Address, Integer> clientPorts;
 
-    /// Uses a `Redaction` that knows none of our own secrets.
+    /// Uses a [Redaction] that knows none of our own secrets.
     public SshHosts(SshSettings settings, Clock clock) {
         this(settings, clock, new Redaction(), new SharedSsh(clock));
     }
@@ -126,7 +126,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
         var visited = new HostActions(redaction, focus.walDirectory())
                 .act(action, look.after(focus), link(action), Deadline.in(deadline));
         return visited.outcome() instanceof Outcome.Done
-                ? new Acted(visited.outcome(), look.after(focus, visited.look(), visited.took()))
+                ? new Acted(visited.outcome(), look.after(focus, visited.observation(), visited.took()))
                 : Acted.blindly(visited.outcome());
     }
 

@@ -35,7 +35,7 @@ final class StreamDrainer {
         this.reader = Thread.ofVirtual().name("ssh-gulp").start(this::drain);
     }
 
-    /// Waits up to `time` for data or the stream's end after the `Condition`, and returns whether either came.
+    /// Waits up to `time` for data or the stream's end after the prefix, and returns whether either came.
     boolean beginsIn(Duration time) throws InterruptedException {
         return begun.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -64,7 +64,7 @@ final class WalRecords {
 
     record Damaged(String why) implements Next {}
 
-    /// Returns the position after the last complete record. Valid once `next` has found no more.
+    /// Returns the position after the last complete record. Valid once no more records are found.
     Position end() {
         return end;
     }

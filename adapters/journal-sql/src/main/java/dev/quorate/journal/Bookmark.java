@@ -55,7 +55,7 @@ public final class Bookmark {
         }
     }
 
-    /// Returns the furthest checkpoint that was given to `keep`.
+    /// Returns the furthest checkpoint that this process has set.
     public synchronized Optional<Checkpoint> kept() {
         return kept;
     }

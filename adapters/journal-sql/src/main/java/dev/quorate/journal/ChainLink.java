@@ -5,7 +5,7 @@ import dev.quorate.core.run.Checkpoint;
 
 /// An event as read during a scan of the whole record, with only the fields needed to verify its hash.
 ///
-/// - `text`: what is hashed after the position and the previous head, as in SealedEvent; empty if the event is
+/// - `text`: what is hashed after the position and the previous head, as in [SealedEvent]; empty if the event is
 ///   missing
 /// - `lastDelivery`, `mac`: the other signed value, and the signature
 record ChainLink(long position, String head, String text, long lastDelivery, String mac) {

@@ -70,7 +70,7 @@ final class DeliveryTable {
                 .execute();
     }
 
-    /// The caller must call `hasBegun` after it commits this change.
+    /// The caller must call `rememberBegun` after it commits this change.
     Optional<DeliveryRow> begin(Incoming incoming) {
         return database.inTransaction(transaction -> {
             var row = transaction

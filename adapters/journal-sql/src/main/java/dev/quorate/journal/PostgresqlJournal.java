@@ -126,7 +126,7 @@ public final class PostgresqlJournal extends SqlJournal {
         return told;
     }
 
-    /// Gives up leadership. Unless `giveBack` was called first, the next bot waits until the lease expires.
+    /// Gives up leadership. Unless the lease was released first, the next bot waits until the lease expires.
     @Override
     public void close() {
         lease.ifPresentOrElse(held -> held.lose("the journal was closed"), pool::close);

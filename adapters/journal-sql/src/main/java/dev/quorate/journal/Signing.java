@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /// The table `signing`: whether everything in a database is signed, and with which key. A database written by an
 /// older version or by a bot without a key is signed once, as it is. `store` is the store's name in messages.
-record Signing(String journal, Jdbi database, Signatures signatures) {
+record Signing(String store, Jdbi database, Signatures signatures) {
     private static final Logger LOG = LoggerFactory.getLogger(Signing.class);
     private static final String MARK = "everything here is signed";
 
@@ -18,12 +18,11 @@ record Signing(String journal, Jdbi database, Signatures signatures) {
     void refuseOtherKey() {
         mark().ifPresent(mark -> {
             if (!signatures.isOn()) {
-                throw new JournalException(
-                        "the journal " + journal + " is signed, and this bot has no key for it; write"
-                                + " store-key-file, with the key that the other bots have");
+                throw new JournalException("the journal " + store + " is signed, and this bot has no key for it; write"
+                        + " store-key-file, with the key that the other bots have");
             }
             if (!isOurs(mark)) {
-                throw new JournalException("the journal " + journal + " is signed with another key than this bot has;"
+                throw new JournalException("the journal " + store + " is signed with another key than this bot has;"
                         + " give each bot the same store-key-file");
             }
         });
@@ -36,9 +35,8 @@ record Signing(String journal, Jdbi database, Signatures signatures) {
         }
         if (mark().filter(this::isOurs).isEmpty()) {
             if (marker.isSigned() && hasEvents()) {
-                throw new JournalException(
-                        "the journal " + journal + " was signed and is not any more: somebody changed"
-                                + " it, or put an older copy back. " + marker.howToTrust());
+                throw new JournalException("the journal " + store + " was signed and is not any more: somebody changed"
+                        + " it, or put an older copy back. " + marker.howToTrust());
             }
             if (!marker.mayReplaceKey()) {
                 refuseOtherKey();
@@ -69,7 +67,7 @@ record Signing(String journal, Jdbi database, Signatures signatures) {
             return Optional.empty();
         });
         if (events > 0) {
-            LOG.info("signed the journal {} as it stood, {} events", journal, events);
+            LOG.info("signed the journal {} as it stood, {} events", store, events);
         }
     }
 

@@ -19,7 +19,7 @@ import dev.quorate.core.port.Journal.JournalException;
 
 /// Converts values of one type family to JSON and back: exactly the record components, in order, with a `kind` where
 /// the type can vary. An unknown or missing kind, field or constant is an error (except a missing list of places, see
-/// CoreShapes), because a plan that lost a part would differ from what people approved.
+/// [CoreShapes]), because a plan that lost a part would differ from what people approved.
 final class StrictJson<T> {
     private static final JsonMapper MAPPER = mapper();
 

@@ -63,7 +63,7 @@ public final class Redaction {
         return cut.endsWith(".") && !cut.endsWith("...") ? cut.substring(0, cut.length() - 1) : cut;
     }
 
-    /// Returns `said` in parentheses, to follow a clause, or an empty string if there was no output.
+    /// Quotes stderr in parentheses, to follow a clause, or an empty string if there was no output.
     public String aside(String text) {
         var said = said(text);
         return said.isEmpty() ? "" : " (" + said + ")";
@@ -74,7 +74,7 @@ public final class Redaction {
         return hide(text, all);
     }
 
-    /// Like `hide`, for our own text, in which a long random value is a hash and is kept.
+    /// Redacts our own text, in which a long random value is a hash and is kept.
     public String hideButHashes(String text) {
         return hide(text, shapes);
     }
