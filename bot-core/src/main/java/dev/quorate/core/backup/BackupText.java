@@ -9,16 +9,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
-final class BackupText {
-    private final KnownSnapshots known;
-    private final Backups backups;
-    private final Schedule schedule;
-
-    BackupText(KnownSnapshots known, Schedule schedule) {
-        this.known = known;
-        this.schedule = schedule;
-        backups = known.backups();
-    }
+record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
 
     String fault(ScheduleState.Fault fault, String why) {
         return switch (fault) {

@@ -225,7 +225,7 @@ public final class Keeper implements SnapshotSupply {
 
     private Set<String> inUse() {
         return context.open().get().stream()
-                .flatMap(run -> run.request().plan().actions(Action.SendSnapshot.class))
+                .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
                 .map(Action.SendSnapshot::fileName)
                 .collect(Collectors.toSet());
     }

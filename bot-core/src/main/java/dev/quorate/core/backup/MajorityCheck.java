@@ -101,14 +101,10 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
                 .toList();
         var differing =
                 voters.stream().filter(voter -> differ(id, voter.id(), seen)).toList();
+        var differingIds = differing.stream().map(Member::id).toList();
+        var agreement = new MemberAgreement(agreeing.size(), voters.size(), differingIds);
         return new Candidate(
-                view,
-                hash,
-                new MemberAgreement(
-                        agreeing.size(),
-                        voters.size(),
-                        differing.stream().map(Member::id).toList()),
-                differing.stream().map(Member::where).toList());
+                view, hash, agreement, differing.stream().map(Member::where).toList());
     }
 
     /// Compares only these two, so that a third member without a hash hides nothing.

@@ -32,12 +32,8 @@ record Proving(Backups backups, Clock clock) {
         }
         var suspended = suspension();
         if (suspended.isPresent() || unfinished().contains(snapshot.fileName())) {
-            return new Verdict(
-                    read(
-                            snapshot,
-                            suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended",
-                            brake),
-                    suspended);
+            var why = suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended";
+            return new Verdict(read(snapshot, why, brake), suspended);
         }
         try {
             return switch (restore(snapshot, brake)) {
@@ -74,14 +70,9 @@ record Proving(Backups backups, Clock clock) {
         begun.add(snapshot.fileName());
         noteUnfinished(begun);
         try {
-            var result = backups.tester()
-                    .restore(
-                            snapshot,
-                            snapshot.provenance()
-                                    .hash()
-                                    .map(DataHash.Hashed::revision)
-                                    .orElse(0L),
-                            new Room(snapshot.bytes(), brake));
+            long hashAt =
+                    snapshot.provenance().hash().map(DataHash.Hashed::revision).orElse(0L);
+            var result = backups.tester().restore(snapshot, hashAt, new Room(snapshot.bytes(), brake));
             noteUnfinished(Set.of());
             return result;
         } catch (RestoreDrill.OutOfMemory e) {
@@ -136,13 +127,9 @@ record Proving(Backups backups, Clock clock) {
         var hash = comparable.isPresent()
                 ? "same hash as the member"
                 : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
-        return new Verdict(
-                proof(
-                        Proof.Kind.RESTORED,
-                        "etcd " + served.version() + ", " + hash,
-                        served.keys(),
-                        backups.tester().keys(snapshot, brake)),
-                Optional.empty());
+        var detail = "etcd " + served.version() + ", " + hash;
+        var inFile = backups.tester().keys(snapshot, brake);
+        return new Verdict(proof(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
     }
 
     private Verdict verdict(Proof.Kind kind, String detail) {

@@ -28,7 +28,7 @@ final class Told {
         this.known = known;
         this.isWatched = isWatched;
         this.rooms = rooms;
-        text = new BackupText(known, schedule);
+        text = new BackupText(known, known.backups(), schedule);
         told = new TreeSet<>(known.backups().folder().recall(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
         for (var fault : ScheduleState.Fault.values()) {

@@ -61,7 +61,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
     private void askWhich(Incoming incoming, List<Incident> several) {
         var offered = several.reversed().stream().limit(MOST_OFFERED).toList();
         var lines = offered.stream()
-                .map(incident -> "Say `" + command(incident) + "` for: " + headline(incident))
+                .map(incident -> "Say `" + command(incident) + "` for: " + incident.latestHeadline())
                 .collect(Collectors.joining("\n"));
         notifier.offer(
                 incoming.place(),
@@ -72,10 +72,6 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
 
     private static String command(Incident incident) {
         return "ack " + incident.id().brief();
-    }
-
-    private static String headline(Incident incident) {
-        return incident.diagnosis().map(IncidentEvent.Diagnosed::headline).orElseGet(incident::title);
     }
 
     private void take(Incoming incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
@@ -121,7 +117,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
                         .map(owner -> " takes over from " + owner + ": ")
                         .findFirst()
                         .orElse(" is on it: ")
-                + headline(before);
+                + before.latestHeadline();
     }
 
     private static Refusal nothingOpen(Optional<String> word) {

@@ -143,17 +143,12 @@ record ActionExecutor(Watched cluster, Gate gate) {
             ClusterHealth.Clear health,
             Duration deadline,
             SnapshotReader.Transfer saving) {
+        var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
+        var callDeadline = isPrompt ? ElectionTimeout.on(seen.hosts()).forCall() : deadline;
         return Calls.of(action, seen, health)
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)
-                        : cluster.etcd()
-                                .call(
-                                        found.call(),
-                                        found.via(),
-                                        action.effects().pace() == Effects.Pace.PROMPT
-                                                ? ElectionTimeout.on(seen.hosts())
-                                                        .forCall()
-                                                : deadline))
+                        : cluster.etcd().call(found.call(), found.via(), callDeadline))
                 .orElseGet(() -> new Outcome.Refused("the member or the leader is missing"));
     }
 }

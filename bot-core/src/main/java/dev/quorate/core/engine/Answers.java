@@ -26,7 +26,6 @@ import dev.quorate.core.watch.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,15 +52,10 @@ record Answers(
             case STATUS, BRIEF -> open(incoming, question);
 
             case HISTORY -> history(incoming, question);
-            case APPROVERS ->
-                notifier.answerAsker(
-                        incoming,
-                        ApproversText.of(
-                                policy,
-                                rooms.clusters(incoming),
-                                people.whois(incoming.account()).isPresent()
-                                        ? Optional.of(people.all())
-                                        : Optional.empty()));
+            case APPROVERS -> {
+                var everybody = people.whois(incoming.account()).map(_ -> people.all());
+                notifier.answerAsker(incoming, ApproversText.of(policy, rooms.clusters(incoming), everybody));
+            }
             case PAGE -> page.answer(incoming);
             case UPGRADE -> upgrade(incoming, question);
         }
@@ -223,7 +217,7 @@ record Answers(
     private static List<Progress> of(List<RunQueue> here, List<Progress> runs) {
         var clusters = here.stream().map(RunQueue::name).toList();
         return runs.stream()
-                .filter(run -> clusters.contains(run.request().plan().ask().cluster()))
+                .filter(run -> clusters.contains(run.plan().ask().cluster()))
                 .toList();
     }
 

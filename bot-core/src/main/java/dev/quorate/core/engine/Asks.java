@@ -98,7 +98,7 @@ record Asks(
         recorder.open(queue.name()).stream()
                 .filter(run -> run.state() == RunState.WAITING
                         && run.request().isOpen(clock.now())
-                        && isSame(run.request().plan(), plan))
+                        && isSame(run.plan(), plan))
                 .filter(run -> run.places().stream()
                         .anyMatch(place -> place.room().equals(incoming.place().room())))
                 .findFirst()

@@ -113,7 +113,7 @@ record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
     }
 
     private static Candidate run(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         return new Candidate(
                 plan.digest().brief(),
                 plan.digest().brief() + ": " + plan.title() + ", " + run.state().word());

@@ -126,6 +126,6 @@ record DependentsAfterAbort(
     }
 
     private Plan plan() {
-        return progress.request().plan();
+        return progress.plan();
     }
 }

@@ -65,7 +65,7 @@ final class Doubles {
                             run,
                             other + " had the same hosts as " + queue.name() + ", and has left my configuration.",
                             "Put " + other + " back, reload me, and end that run."))
-                    .filter(_ -> share("boot", seen, run.request().plan().fingerprint()));
+                    .filter(_ -> share("boot", seen, run.plan().fingerprint()));
         }
         var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
         return switch (known.getOrDefault(pair(queue, run), new Overlap.Unsure())) {
@@ -90,7 +90,7 @@ final class Doubles {
         return recorder.open().stream()
                 .filter(_ -> queue.cluster().names().isConfigured())
                 .filter(run -> !entry(run).equals(queue.name()))
-                .filter(run -> mayBeOne(seen, run.request().plan()))
+                .filter(run -> mayBeOne(seen, run.plan()))
                 .toList();
     }
 
@@ -134,6 +134,6 @@ final class Doubles {
     }
 
     private static ClusterName entry(Progress run) {
-        return run.request().plan().ask().cluster();
+        return run.plan().ask().cluster();
     }
 }

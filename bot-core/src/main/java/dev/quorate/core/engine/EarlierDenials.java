@@ -32,8 +32,7 @@ record EarlierDenials(Ledger recorder, Clock clock) {
                 .filter(run -> run.state() != RunState.DONE);
         var named = repeated.stream()
                 .flatMap(run -> Stream.concat(
-                        Vote.denial(run.votes()).map(EarlierDenials::words).stream(),
-                        run.request().plan().denials().stream()));
+                        Vote.denial(run.votes()).map(EarlierDenials::words).stream(), run.plan().denials().stream()));
         return plan.noting(Stream.concat(recent(plan), named)
                 .distinct()
                 .limit(MOST_SHOWN)
@@ -48,7 +47,7 @@ record EarlierDenials(Ledger recorder, Clock clock) {
                 .limit(MOST_RUNS)
                 .map(recorder::progress)
                 .takeWhile(run -> run.request().posted().isAfter(now.minus(OLDEST_PLAN)))
-                .filter(run -> isSame(run.request().plan(), plan))
+                .filter(run -> isSame(run.plan(), plan))
                 .takeWhile(run -> run.state() != RunState.DONE)
                 .flatMap(run -> Vote.denial(run.votes()).stream())
                 .filter(no -> no.at().isAfter(now.minus(REMEMBERED)))

@@ -50,7 +50,7 @@ public final class EndpointChooser {
 
     /// The endpoint that a person would point etcdctl at: the first that is not on a host being worked on.
     public Url via(Progress progress) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         return Optional.ofNullable(choices.get(plan.ask().cluster()))
                 .map(choice -> choice.apply(plan))
                 .orElseGet(() -> elsewhere(plan, asPlanned(plan)));

@@ -11,6 +11,7 @@ import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -87,78 +88,60 @@ public final class Engine implements MessageHandler, AutoCloseable {
     public Engine(Parts parts, WatchSettings watching, Paging paging) {
         this.watching = watching;
         clock = parts.clock();
+        people = parts.people();
+        var store = parts.store();
+        var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
-        notifier = new Notifier(parts.store().outbox(), clock);
+        notifier = new Notifier(store.outbox(), clock);
         endpointChooser = EndpointChooser.among(parts.clusters());
         recorder = new Ledger(
-                parts.store().journal(),
-                notifier,
-                endpointChooser,
-                new CheckpointSender(parts.witness(), notifier),
-                clock);
-        throttle = new Throttle(parts.rateLimit(), parts.people(), clock);
-        deliveries = new Deliveries(parts.store().inbox(), notifier, clock);
-        var approvers = new ApproverCheck(parts.people(), notifier);
+                store.journal(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
+        throttle = new Throttle(parts.rateLimit(), people, clock);
+        deliveries = new Deliveries(store.inbox(), notifier, clock);
+        var approvers = new ApproverCheck(people, notifier);
         var planning = new Planning(parts.runbooks());
-        var context = new RunContext(recorder, approvers, parts.store(), planning::of, clock, goingDown::get);
+        var context = new RunContext(recorder, approvers, store, planning::of, clock, goingDown::get);
         rooms = new Rooms(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
         completion = new Completion(grammar, rooms, recorder);
         var expiry = new PlanExpiry(clock);
         var duplicates = new Doubles(rooms, recorder, clock);
-        votes = new Votes(rooms, duplicates, recorder, notifier, parts.people(), approvers, expiry, clock);
-        people = parts.people();
+        votes = new Votes(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
 
-        UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
-                context.revisions()
-                        .in(
-                                seen.with(snapshots.state(seen.name())),
-                                rooms.queue(seen.name()).orElseThrow().inventory()),
-                recorder);
-        var notebook = new Notebook(parts.store().outbox());
+        UnaryOperator<ClusterState> remembering = seen -> {
+            var inventory = rooms.queue(seen.name()).orElseThrow().inventory();
+            return OpenRuns.in(context.revisions().in(seen.with(snapshots.state(seen.name())), inventory), recorder);
+        };
+        var notebook = new Notebook(store.outbox());
         var quiets = new Quiets(notebook, clock);
-        var incidents = new IncidentRecorder(parts.store().incidents(), recorder::open, clock);
+        var incidents = new IncidentRecorder(store.incidents(), recorder::open, clock);
         recorder.onProposed(run -> {
             incidents.addPlan(run);
             incidents.store();
         });
 
-        watch = new Watch(
-                rooms.queues().stream().map(RunQueue::cluster).toList(),
-                watching,
-                new Surroundings(
-                        remembering,
-                        name -> snapshots.state(name),
-                        name -> OpenRuns.of(name, recorder),
-                        name -> rooms.queue(name).orElseThrow().plannedEffects(),
-                        planning::of,
-                        notifier::tellIncident,
-                        notebook,
-                        people,
-                        clock),
-                quiets,
-                incidents,
-                paging);
+        var environment = new Surroundings(
+                remembering,
+                name -> snapshots.state(name),
+                name -> OpenRuns.of(name, recorder),
+                name -> rooms.queue(name).orElseThrow().plannedEffects(),
+                planning::of,
+                notifier::tellIncident,
+                notebook,
+                people,
+                clock);
+        watch = new Watch(clusters(), watching, environment, quiets, incidents, paging);
         UnaryOperator<ClusterState> withHistory =
                 seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
         page = new PageLinks(rooms, people, approvers, notifier);
+        var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
         dispatch = new Dispatch(
                 new Guide(grammar, rooms, recorder, notifier),
                 notifier,
-                new MessageFilter(rooms, parts.people()),
+                new MessageFilter(rooms, people),
                 approvers,
-                new Answers(
-                        grammar,
-                        rooms,
-                        recorder,
-                        notifier,
-                        parts.people(),
-                        parts.policy(),
-                        clock,
-                        watch,
-                        page,
-                        new IncidentLookup(parts.store().incidents(), rooms, recorder)),
+                new Answers(grammar, rooms, recorder, notifier, people, policy, clock, watch, page, pastIncidents),
                 new Inquiries(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
                 new Asks(
                         planning,
@@ -169,15 +152,19 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         endpointChooser,
                         () -> snapshots,
                         people,
-                        parts.policy(),
-                        parts.store(),
+                        policy,
+                        store,
                         clock),
                 new Rechecks(rooms, recorder, notifier, clock),
                 votes,
-                new Orders(rooms, recorder, notifier, parts.people(), approvers, expiry, clock),
-                new Quieting(rooms, recorder, notifier, people, parts.policy(), watch, quiets, clock),
+                new Orders(rooms, recorder, notifier, people, approvers, expiry, clock),
+                new Quieting(rooms, recorder, notifier, people, policy, watch, quiets, clock),
                 new Acknowledgements(people, rooms, notifier, watch));
-        recovery = new Recovery(rooms, recorder, votes, parts.policy(), expiry, clock);
+        recovery = new Recovery(rooms, recorder, votes, policy, expiry, clock);
+    }
+
+    private List<Watched> clusters() {
+        return rooms.queues().stream().map(RunQueue::cluster).toList();
     }
 
     /// Sets the chats to answer through. Call it before `recover`, which posts messages.
@@ -232,9 +219,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> warmUp() throws InterruptedException {
         return new Observer(clock)
-                .observeAtStart(rooms.queues().stream().map(RunQueue::cluster).toList()).stream()
-                        .map(StateLine::of)
-                        .toList();
+                .observeAtStart(clusters()).stream().map(StateLine::of).toList();
     }
 
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A

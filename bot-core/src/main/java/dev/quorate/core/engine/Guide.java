@@ -59,7 +59,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
         return RunWish.AGAIN
                 .in(incoming.text())
                 .flatMap(digest -> recorder.recorded(digest, rooms.clusters(incoming)))
-                .map(run -> run.request().plan().ask())
+                .map(run -> run.plan().ask())
                 .map(ask -> new ParsedCommand.Wanted(
                         ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
     }
@@ -147,7 +147,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
     private Stream<Progress> concerned(Incoming incoming, ParsedCommand.Objection objection) {
         return open(incoming)
                 .filter(run -> objection.hosts().isEmpty()
-                        || run.request().plan().steps().stream()
+                        || run.plan().steps().stream()
                                 .flatMap(step -> Stream.concat(
                                         Stream.of(step.target()), step.effects().host().map(Address::value).stream()))
                                 .anyMatch(host -> objection.hosts().contains(host.toLowerCase(Locale.ROOT))));
@@ -194,7 +194,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
         }
         return run.choices().isEmpty()
                 ? halting(run)
-                : "Plan " + plan + ", \"" + run.request().plan().title() + "\", has halted."
+                : "Plan " + plan + ", \"" + run.plan().title() + "\", has halted."
                         + HaltedRunText.ofAbort(run) + " If you want that, say `abort " + plan
                         + "`."
                         + onward(run)
@@ -234,8 +234,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
     }
 
     private static String say(String command, Progress run) {
-        return "For " + run.request().asker() + "'s plan \""
-                + run.request().plan().title() + "\", say `" + command + "`.";
+        return "For " + run.request().asker() + "'s plan \"" + run.plan().title() + "\", say `" + command + "`.";
     }
 
     private static Refusal each(Stream<Progress> runs, String why, Function<Progress, String> line, String none) {

@@ -71,7 +71,7 @@ record Halts(
     /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked
     /// again for each step that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
     private boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         var step = plan.step(progress.mark().step());
         var host = step.effects().host();
         var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
@@ -228,7 +228,7 @@ record Halts(
     /// A masked unit was stopped by us, so its log is about the time before.
     private static List<Address> suspects(Progress progress, ClusterState seen) {
         var absent = Absence.in(progress, seen);
-        var plan = progress.request().plan();
+        var plan = progress.plan();
         var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
         var silent = seen.hosts().stream()
                 .map(HostView::address)

@@ -6,6 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.ThreadLines;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
@@ -135,22 +136,15 @@ final class Ledger {
             var before = open.getOrDefault(entry.run(), after);
             told.addAll(ThreadLines.abridged(entry.event(), before, after, end, notices));
             attested.addAll(checkpoints.notices(after, end));
-            return Stream.concat(
-                            after.places().stream()
-                                    .flatMap(place -> notifier
-                                            .outboxEntries(
-                                                    List.of(place),
-                                                    notifier.isLive(place)
-                                                            ? told
-                                                            : ThreadLines.of(
-                                                                    entry.event(),
-                                                                    before,
-                                                                    after,
-                                                                    place.chat(),
-                                                                    notices))
-                                            .stream()),
-                            checkpoints.outboxEntries(after, attested).stream())
-                    .toList();
+            var outgoing = new ArrayList<Outbox.Outgoing>();
+            for (var place : after.places()) {
+                var lines = notifier.isLive(place)
+                        ? told
+                        : ThreadLines.of(entry.event(), before, after, place.chat(), notices);
+                outgoing.addAll(notifier.outboxEntries(List.of(place), lines));
+            }
+            outgoing.addAll(checkpoints.outboxEntries(after, attested));
+            return outgoing;
         });
         doubtful.remove(entry.run());
         keep(after);
@@ -187,13 +181,9 @@ final class Ledger {
     private void forget(RunId run) {
         Optional.ofNullable(open.remove(run)).ifPresent(lost -> {
             LOG.error("run {} was on record and is not any more", run);
-            lost.places()
-                    .forEach(place -> notifier.reportFailure(
-                            place,
-                            run.value(),
-                            "Plan " + lost.digest().brief()
-                                    + " is not in my record any more: the database has lost it. Ask again for"
-                                    + " a plan."));
+            var text = "Plan " + lost.digest().brief()
+                    + " is not in my record any more: the database has lost it. Ask again for a plan.";
+            lost.places().forEach(place -> notifier.reportFailure(place, run.value(), text));
         });
     }
 
@@ -217,7 +207,7 @@ final class Ledger {
 
     synchronized List<Progress> open(ClusterName cluster) {
         return open().stream()
-                .filter(run -> run.request().plan().ask().cluster().equals(cluster))
+                .filter(run -> run.plan().ask().cluster().equals(cluster))
                 .toList();
     }
 
@@ -232,8 +222,7 @@ final class Ledger {
     /// Finds runs of these clusters only.
     List<Progress> named(String word, Collection<ClusterName> clusters) {
         return named(word).stream()
-                .filter(progress ->
-                        clusters.contains(progress.request().plan().ask().cluster()))
+                .filter(progress -> clusters.contains(progress.plan().ask().cluster()))
                 .toList();
     }
 

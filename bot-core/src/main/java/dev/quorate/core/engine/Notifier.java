@@ -244,14 +244,9 @@ final class Notifier {
 
     /// Posts the notice with these buttons, where the chat has buttons.
     void offer(Place place, Notice notice, List<CommandButton> buttons, Instant... times) {
-        tell(
-                place,
-                isLive(place) || buttons.isEmpty()
-                        ? notice
-                        : new Notice.Offered(
-                                notice.text(),
-                                buttons.stream().map(CommandButton::command).toList()),
-                List.of(times));
+        var commands = buttons.stream().map(CommandButton::command).toList();
+        var offered = isLive(place) || commands.isEmpty() ? notice : new Notice.Offered(notice.text(), commands);
+        tell(place, offered, List.of(times));
     }
 
     /// Passes on to other bots a notice that local users already have. If the store fails here, this bot loses its

@@ -35,7 +35,7 @@ final class OpenRuns {
     }
 
     private static OpenRun of(Progress run, OpenRun.State state, String failure) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var hosts = plan.steps().stream()
                 .limit(run.begun())
                 .filter(step -> step.changes() && step.risk() != Risk.READ_ONLY)

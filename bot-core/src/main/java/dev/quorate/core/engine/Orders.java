@@ -161,9 +161,7 @@ final class Orders {
     private List<RunQueue> held(Incoming incoming, ParsedCommand.Control control) {
         return rooms.in(incoming, control.cluster()).stream()
                 .filter(queue -> queue.holder()
-                        .filter(run -> control.plan()
-                                .filter(plan -> !run.digest().startsWith(plan))
-                                .isEmpty())
+                        .filter(run -> control.plan().stream().allMatch(run.digest()::startsWith))
                         .isPresent())
                 .toList();
     }
@@ -207,13 +205,9 @@ final class Orders {
 
     private static Optional<Refusal> sharedLogin(
             Progress run, ParsedCommand.Order order, Person person, Incoming incoming) {
+        var account = incoming.account().toString();
         return isConsent(order)
-                ? Eligibility.sharedLogin(
-                        run.request(),
-                        run.votes(),
-                        run.support(),
-                        person.name(),
-                        incoming.account().toString())
+                ? Eligibility.sharedLogin(run.request(), run.votes(), run.support(), person.name(), account)
                 : Optional.empty();
     }
 

@@ -63,7 +63,7 @@ record PastRun(
             throw new Journal.JournalException("the record has nothing of a run that it lists");
         }
         var run = Progress.of(entries);
-        var plan = run.request().plan();
+        var plan = run.plan();
         var kind = kind(plan);
         return new PastRun(
                 snapshots(run, kind),
@@ -88,7 +88,7 @@ record PastRun(
     /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
     /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
     private static List<Address> hosts(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var removed = plan.actions(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
                 .flatMap(removal ->
@@ -109,7 +109,7 @@ record PastRun(
 
     /// Only the restore of a cluster that serves begins with a snapshot.
     private static boolean gaveBackServingCluster(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         return plan.makesItAnew()
                 && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
                 && run.state() == RunState.FAILED
@@ -120,7 +120,7 @@ record PastRun(
 
     /// A restore that was given up is not undone once its members may have elected a leader.
     private static boolean leavesMajorityStarted(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var starts = IntStream.rangeClosed(1, plan.steps().size())
                 .filter(number -> plan.step(number).effects().starts().isPresent())
                 .boxed()
@@ -186,7 +186,7 @@ record PastRun(
     }
 
     private static SnapshotUses snapshots(Progress run, Kind kind) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var purpose = kind == Kind.RESTORE
                 ? Provenance.Purpose.BEFORE_RESTORE
                 : plan.ask().runbook().equals("save-snapshot")

@@ -23,7 +23,7 @@ record Rechecks(Rooms rooms, Ledger recorder, Notifier notifier, Clock clock) {
             return;
         }
         var run = here.getFirst();
-        var queue = rooms.queue(run.request().plan().ask().cluster()).orElseThrow();
+        var queue = rooms.queue(run.plan().ask().cluster()).orElseThrow();
         var seen = settled(run, queue.cluster());
         notifier.tell(
                 incoming.place(),
@@ -34,7 +34,7 @@ record Rechecks(Rooms rooms, Ledger recorder, Notifier notifier, Clock clock) {
     private ClusterState settled(Progress run, ClusterReader cluster) throws InterruptedException {
         var wait = new Polling(clock, StepRunner.SETTLE);
         var observer = new Observer(clock);
-        var purpose = new Purpose.Decision(run.request().plan().focus());
+        var purpose = new Purpose.Decision(run.plan().focus());
         var seen = observer.observe(cluster, purpose);
         while (!Drift.of(run, seen.fingerprint()).isEmpty() && wait.more()) {
             wait.pause();

@@ -62,7 +62,7 @@ record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanEx
 
     /// Reports the run's last state. Returns the task that continues it, if any.
     private Optional<Runnable> recover(Progress found) {
-        var queue = rooms.queue(found.request().plan().ask().cluster());
+        var queue = rooms.queue(found.plan().ask().cluster());
         var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
         if (queue.isPresent() && resumable && !found.touched() && expiry.isOver(found)) {
             needsPerson(
@@ -117,15 +117,11 @@ record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanEx
     /// Voids a waiting plan whose rule has changed, because its card may promise what a stricter rule forbids. If the
     /// rule is the same, reviews the votes, because the configured people may have changed.
     private void compare(Progress waiting) {
-        var risk = waiting.request().plan().risk();
-        if (!policy.rule(waiting.request().plan()).equals(waiting.request().rule())) {
-            recorder.append(
-                    waiting.run(),
-                    new RunEvent.Closed(
-                            RunState.VOID,
-                            "The approval rule for " + risk.word()
-                                    + " plans changed while this plan waited. Nothing was changed. Ask again for a"
-                                    + " plan under the current rule."));
+        var risk = waiting.plan().risk();
+        if (!policy.rule(waiting.plan()).equals(waiting.request().rule())) {
+            var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
+                    + " changed. Ask again for a plan under the current rule.";
+            recorder.append(waiting.run(), new RunEvent.Closed(RunState.VOID, why));
         } else {
             votes.review(waiting);
         }

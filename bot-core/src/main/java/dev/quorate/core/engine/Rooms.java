@@ -105,7 +105,7 @@ final class Rooms {
 
     /// Returns the rooms of the run's cluster.
     List<String> of(Progress run) {
-        return queue(run.request().plan().ask().cluster())
+        return queue(run.plan().ask().cluster())
                 .map(queue -> queue.inventory().rooms())
                 .orElse(List.of());
     }

@@ -41,7 +41,7 @@ record Votes(
     void approve(Incoming incoming, ParsedCommand.Approve said) throws InterruptedException {
         var run = waiting(incoming, said.plan());
         if (run.isPresent()) {
-            var plan = run.get().request().plan();
+            var plan = run.get().plan();
             duplicates.compare(rooms.queue(plan.ask().cluster()).orElseThrow(), plan.fingerprint());
         }
         var facts = run.map(plan -> approvers.facts(plan, rooms.of(plan), incoming))

@@ -96,6 +96,11 @@ public record Incident(List<IncidentEntry> entries) {
         return title.orElse(opened().topic());
     }
 
+    /// How things stand, by the latest diagnosis.
+    public String latestHeadline() {
+        return diagnosis().map(Diagnosed::headline).orElseGet(this::title);
+    }
+
     /// Whoever said `ack` last.
     public Optional<Timed<Acknowledged>> owner() {
         return last(Acknowledged.class);

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
@@ -30,8 +31,9 @@ record AsideCopies(HostReader hosts) {
     }
 
     ClusterState with(Address host, String path, ClusterState seen) {
-        var read = hosts.readSetAside(host, path, DEADLINE).map(stored -> new AsideCopy(host, path, stored.revision()));
-        return seen.beside(Stream.concat(seen.aside().stream(), read.stream()).toList());
+
+        return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path).stream())
+                .toList());
     }
 
     private List<AsideCopy> on(HostView host, List<AsideCopy> known) {
@@ -40,9 +42,12 @@ record AsideCopies(HostReader hosts) {
                         .filter(copy -> copy.host().equals(host.address())
                                 && copy.path().equals(path))
                         .findFirst()
-                        .or(() -> hosts.readSetAside(host.address(), path, DEADLINE)
-                                .map(stored -> new AsideCopy(host.address(), path, stored.revision())))
+                        .or(() -> readCopy(host.address(), path))
                         .stream())
                 .toList();
+    }
+
+    private Optional<AsideCopy> readCopy(Address host, String path) {
+        return hosts.readSetAside(host, path, DEADLINE).map(stored -> new AsideCopy(host, path, stored.revision()));
     }
 }

@@ -48,19 +48,16 @@ record DatabaseLook(ClusterReader cluster) {
 
     /// Adds the metrics of the members that answer, if some unit does not show its quota.
     ClusterState withHiddenQuotas(ClusterState seen) {
-        return MemberQuota.isHiddenIn(seen)
-                ? with(
-                        seen,
-                        seen.answered().stream()
-                                .filter(view -> view.status().version().generation() == Generation.V3
-                                        && !view.status().learner())
-                                .filter(view -> seen.exam()
-                                        .of(view.endpoint())
-                                        .flatMap(Vitals::latest)
-                                        .isEmpty())
-                                .map(view -> Map.entry(view.endpoint(), vitals(view, seen)))
-                                .toList())
-                : seen;
+        if (!MemberQuota.isHiddenIn(seen)) {
+            return seen;
+        }
+        var read = seen.answered().stream()
+                .filter(view -> isV3(view) && !view.status().learner())
+                .filter(view ->
+                        seen.exam().of(view.endpoint()).flatMap(Vitals::latest).isEmpty())
+                .map(view -> Map.entry(view.endpoint(), vitals(view, seen)))
+                .toList();
+        return with(seen, read);
     }
 
     /// While a member is down, only the cluster's version shows whether an upgrade is under way.
@@ -68,7 +65,7 @@ record DatabaseLook(ClusterReader cluster) {
         var isWhole = seen.health() instanceof ClusterHealth.Clear health
                 && health.members().stream().allMatch(health::healthy);
         return seen.answered().stream()
-                .filter(view -> !isWhole && view.status().version().generation() == Generation.V3)
+                .filter(view -> !isWhole && isV3(view))
                 .max(Comparator.comparingLong(view -> view.status().appliedIndex()))
                 .map(view -> with(seen, List.of(Map.entry(view.endpoint(), vitals(view, seen)))))
                 .orElse(seen);
@@ -83,8 +80,7 @@ record DatabaseLook(ClusterReader cluster) {
     /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
     ClusterState withKeyHistory(ClusterState seen) {
         return seen.answered().stream()
-                .filter(view -> view.reading() instanceof EndpointView.Current
-                        && view.status().version().generation() == Generation.V3)
+                .filter(view -> view.reading() instanceof EndpointView.Current && isV3(view))
                 .min(Comparator.comparing(
                         view -> view.status().memberId().equals(view.status().leader())))
                 .map(view -> with(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, COUNTING))
@@ -137,12 +133,12 @@ record DatabaseLook(ClusterReader cluster) {
     private ClusterState with(ClusterState seen, Url endpoint, Vitals.Part part, Duration deadline) {
         var read = cluster.etcd().vitals(endpoint, Set.of(part), deadline).contents();
         var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
-        return read.equals(Contents.UNKNOWN)
-                ? seen
-                : with(
-                        seen,
-                        List.of(Map.entry(
-                                endpoint, known.holding(known.contents().completedBy(read)))));
+        var completed = known.holding(known.contents().completedBy(read));
+        return read.equals(Contents.UNKNOWN) ? seen : with(seen, List.of(Map.entry(endpoint, completed)));
+    }
+
+    private static boolean isV3(EndpointView.Answered view) {
+        return view.status().version().generation() == Generation.V3;
     }
 
     private static Contents contents(Url endpoint, ClusterState seen) {

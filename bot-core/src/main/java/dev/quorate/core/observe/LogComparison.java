@@ -29,15 +29,14 @@ record LogComparison(HostReader hosts) {
         if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !isOf(health.id(), data)) {
             return data;
         }
-        return data.with(
-                data.end(),
-                data.database()
-                        .map(stored -> stored.lastWrite()
-                                .filter(_ -> isOpen(stored, health))
-                                .flatMap(entry -> answer(entry, seen, health))
-                                .filter(Shared.NO::equals)
-                                .map(stored::with)
-                                .orElse(stored)));
+        var database = data.database()
+                .map(stored -> stored.lastWrite()
+                        .filter(_ -> isOpen(stored, health))
+                        .flatMap(entry -> answer(entry, seen, health))
+                        .filter(Shared.NO::equals)
+                        .map(stored::with)
+                        .orElse(stored));
+        return data.with(data.end(), database);
     }
 
     /// A copy that is ahead needs no comparison, and two histories hardly create the same key at the same revision.

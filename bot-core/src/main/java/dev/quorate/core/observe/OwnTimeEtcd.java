@@ -29,13 +29,11 @@ public record OwnTimeEtcd(EtcdPort etcd, Clock clock) implements EtcdPort, Forwa
     }
 
     private EndpointView view(Duration deadline, Function<Duration, EndpointView> look) {
-        return new OwnTime(clock)
-                .read(
-                        deadline,
-                        look,
-                        OwnTimeEtcd::mayNeedTime,
-                        (last, why) -> new EndpointView.Silent(
-                                last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why));
+        return new OwnTime(clock).read(deadline, look, OwnTimeEtcd::mayNeedTime, OwnTimeEtcd::asBotLate);
+    }
+
+    private static EndpointView asBotLate(EndpointView last, String why) {
+        return new EndpointView.Silent(last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why);
     }
 
     /// A handshake or a login that runs out of time can look like any failure but a refusal.

@@ -69,14 +69,11 @@ record StoredData(ClusterReader cluster, Clock clock) {
                 .filter(path -> path.endsWith(KeptCopies.LONE))
                 .flatMap(path -> {
                     var stored = cluster.hosts().readSetAside(host.address(), path, READING);
-                    return stored.filter(copy -> isKept(copy, own, seen) || isServedOn(host.address(), copy, seen))
-                                    .isPresent()
-                            ? Stream.empty()
-                            : Stream.of(new AsideCopy(
-                                    host.address(),
-                                    path,
-                                    stored.map(DatabaseEnd::revision).orElse(0L),
-                                    true));
+                    var isSafe = stored.filter(
+                                    copy -> isKept(copy, own, seen) || isServedOn(host.address(), copy, seen))
+                            .isPresent();
+                    long revision = stored.map(DatabaseEnd::revision).orElse(0L);
+                    return isSafe ? Stream.empty() : Stream.of(new AsideCopy(host.address(), path, revision, true));
                 });
     }
 

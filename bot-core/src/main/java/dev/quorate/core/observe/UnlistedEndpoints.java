@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -7,7 +8,6 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds members that are on a configured host but are not a configured endpoint, such as one that a plan added. They
@@ -16,30 +16,28 @@ final class UnlistedEndpoints {
     private UnlistedEndpoints() {}
 
     static List<Url> of(List<EndpointView> views, Inventory inventory) {
-        return views.stream()
+        var hosts = views.stream()
                 .flatMap(view -> members(view).stream())
                 .filter(Member::started)
                 .flatMap(member -> member.peerUrls().stream())
-                .map(url -> inventory.endpointAt(url.address()))
-                .flatMap(Optional::stream)
-                .filter(url -> !inventory.endpoints().contains(url))
-                .distinct()
-                .sorted()
-                .toList();
+                .map(Url::address);
+        return unlistedOn(hosts, inventory);
     }
 
     /// Without a quorum nobody lists the members. Then a host is asked if a plan works on it, or if etcd runs there.
     static List<Url> withoutList(
             List<EndpointView> views, List<HostView> hosts, List<HostFocus> focus, Inventory inventory) {
-        return Stream.concat(
-                        focus.stream().map(HostFocus::address),
-                        hosts.stream()
-                                .filter(host -> host.unit()
-                                        .filter(HostView.UnitFacts::running)
-                                        .isPresent())
-                                .map(HostView::address))
-                .filter(_ -> views.stream().allMatch(view -> members(view).isEmpty()))
-                .flatMap(host -> inventory.endpointAt(host).stream())
+        if (views.stream().anyMatch(view -> !members(view).isEmpty())) {
+            return List.of();
+        }
+        var running = hosts.stream()
+                .filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent())
+                .map(HostView::address);
+        return unlistedOn(Stream.concat(focus.stream().map(HostFocus::address), running), inventory);
+    }
+
+    private static List<Url> unlistedOn(Stream<Address> hosts, Inventory inventory) {
+        return hosts.flatMap(host -> inventory.endpointAt(host).stream())
                 .filter(url -> !inventory.endpoints().contains(url))
                 .distinct()
                 .sorted()

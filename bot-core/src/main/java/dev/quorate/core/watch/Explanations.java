@@ -92,12 +92,9 @@ final class Explanations {
                 && (isCertain
                         || (question.topic().equals(Topic.MEMBERS)
                                 && around.clock().elapsed().plusMillis(1).compareTo(deadline) >= 0));
+        var keys = question.fault().marks().keySet();
         return isOverdue
-                ? Optional.of(new Explanation(
-                        IncidentText.withoutCause(poll),
-                        question.fault().marks().keySet(),
-                        false,
-                        List.of()))
+                ? Optional.of(new Explanation(IncidentText.withoutCause(poll), keys, false, List.of()))
                 : Optional.empty();
     }
 

@@ -143,12 +143,8 @@ final class Glances {
     private Sight renewed(
             ClusterState polled, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled)
             throws InterruptedException {
-        var read = new ClusterState(
-                        polled.name(),
-                        polled.at(),
-                        polled.endpoints(),
-                        List.of(),
-                        cluster.etcd().snapshots())
+        var snapshots = cluster.etcd().snapshots();
+        var read = new ClusterState(polled.name(), polled.at(), polled.endpoints(), List.of(), snapshots)
                 .with(around.schedules().apply(polled.name()))
                 .with(new Examination(Map.of(), vitals, runs));
         history.note(read, sampled);
@@ -173,14 +169,8 @@ final class Glances {
 
     private Sight toResult(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
         var planned = around.planned().apply(seen.name());
-        return new Sight(
-                seen,
-                findings,
-                signs,
-                defragmenting,
-                planned,
-                revisions.noteLosses(seen, planned),
-                history.massDeletion());
+        var losses = revisions.noteLosses(seen, planned);
+        return new Sight(seen, findings, signs, defragmenting, planned, losses, history.massDeletion());
     }
 
     /// Only the history has the exact revision, and a compaction may come at any moment.

@@ -94,10 +94,7 @@ public final class IncidentAlerts {
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("\n"));
         var annotations = new HashMap<>(Map.of(
-                "summary",
-                        incident.diagnosis()
-                                .map(IncidentEvent.Diagnosed::headline)
-                                .orElseGet(incident::title),
+                "summary", incident.latestHeadline(),
                 "description", description,
                 "cause", cause,
                 "next_step", nextStep,

@@ -128,7 +128,7 @@ public final class IncidentRecorder {
 
     /// Adds the plan to each open incident of its cluster that lacks it.
     public synchronized void addPlan(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var asked = new IncidentEvent.PlanAsked(
                 run.run(), run.digest().brief(), plan.title(), run.request().asker());
         open(plan.ask().cluster().value()).stream()

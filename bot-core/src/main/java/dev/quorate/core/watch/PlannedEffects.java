@@ -31,7 +31,7 @@ public record PlannedEffects(
     }
 
     public static PlannedEffects of(Progress run, boolean isExecuting) {
-        var begun = run.request().plan().steps().stream()
+        var begun = run.plan().steps().stream()
                 .limit(Math.min(run.begun(), run.mark().step()))
                 .toList();
         return new PlannedEffects(
@@ -39,7 +39,7 @@ public record PlannedEffects(
                 findDown(run, begun, isExecuting),
                 isExecuting && run.touched() && explainsOutage(run),
                 begun.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone),
-                run.request().plan().focus());
+                run.plan().focus());
     }
 
     /// The member that was started or blocked last may still be catching up while the next steps verify it.
@@ -74,7 +74,7 @@ public record PlannedEffects(
     /// Only a plan for a disaster, or for a cluster without a member to spare, may cost the quorum. Once a step has
     /// proven that it is back, it takes another such step to lose it.
     private static boolean explainsOutage(Progress run) {
-        var plan = run.request().plan();
+        var plan = run.plan();
         var mayCostQuorum =
                 plan.risk() == Risk.DISASTER || plan.start().quorum().voters() <= 2;
         var step = plan.step(Math.clamp(run.mark().step(), 1, run.steps()));

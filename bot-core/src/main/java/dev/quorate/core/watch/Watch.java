@@ -216,15 +216,11 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     /// For `status`: which pagers fail, and why no heartbeat is sent.
     public List<String> pagingTroubles() {
-        return Stream.concat(
-                        pagers.stream()
-                                .flatMap(pager -> pager.status().flatMap(PagerFeed.Status::failure).stream())
-                                .map(why -> "My alerts are not delivered: " + why + "."),
-                        heartbeat
-                                .flatMap(HeartbeatFeed::obstacle)
-                                .map(why -> "I send no heartbeat: " + why + ".")
-                                .stream())
-                .toList();
+        var undelivered = pagers.stream()
+                .flatMap(pager -> pager.status().flatMap(PagerFeed.Status::failure).stream())
+                .map(why -> "My alerts are not delivered: " + why + ".");
+        var silent = heartbeat.flatMap(HeartbeatFeed::obstacle).map(why -> "I send no heartbeat: " + why + ".");
+        return Stream.concat(undelivered, silent.stream()).toList();
     }
 
     private boolean isLateFor(ClusterName cluster) {
@@ -234,15 +230,15 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
     public List<String> remarks(ClusterName cluster) {
-        return Optional.ofNullable(watches.get(cluster)).stream()
-                .flatMap(watch -> Stream.concat(
-                        watch.openMessages().stream(),
-                        common
-                                .quiets()
-                                .until(cluster)
-                                .map(until -> "I keep quiet about " + cluster + " until " + Utc.day(until) + ".")
-                                .stream()))
-                .toList();
+        var watch = watches.get(cluster);
+        if (watch == null) {
+            return List.of();
+        }
+        var remarks = new ArrayList<>(watch.openMessages());
+        common.quiets()
+                .until(cluster)
+                .ifPresent(until -> remarks.add("I keep quiet about " + cluster + " until " + Utc.day(until) + "."));
+        return remarks;
     }
 
     /// When each quiet ends. Answers from memory.
