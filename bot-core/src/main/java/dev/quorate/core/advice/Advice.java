@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What to tell about one look.
+/// The findings of one observation, and the next step.
 ///
 /// - `findings`: in the order in which to act on them, with only the cures that work now
 /// - `first`: the finding whose cures are the next step; empty if nothing needs doing, or nothing can be done

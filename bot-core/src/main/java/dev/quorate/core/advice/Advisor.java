@@ -38,7 +38,7 @@ public final class Advisor {
         return on(Findings.in(seen));
     }
 
-    /// `found` are findings of this look, in the order in which to act on them.
+    /// `found` are findings of this observation, in the order in which to act on them.
     public Advice on(List<Finding> found) {
         var forNotes = new Advisor(planner.withoutReading(), seen);
         return new Advice(
@@ -104,7 +104,7 @@ public final class Advisor {
     }
 
     /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,
-    /// because no look from before that work can judge it.
+    /// because no observation from before that work can judge it.
     private List<Cure> without(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> followed) {
         var kept = new ArrayList<Cure>();
         var followsWork = false;

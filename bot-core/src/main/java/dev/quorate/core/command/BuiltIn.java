@@ -4,7 +4,7 @@ import dev.quorate.core.command.ParsedCommand.Kind;
 import dev.quorate.core.command.ParsedCommand.Order;
 import java.util.List;
 
-/// The commands that are neither a runbook's nor a question about a look, in the order of help.
+/// The commands that are neither a runbook's nor a question about a cluster, in the order of help.
 final class BuiltIn {
     static final List<Command> ALL = List.of(
             Command.of(

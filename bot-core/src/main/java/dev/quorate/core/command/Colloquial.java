@@ -17,7 +17,7 @@ public record Colloquial(Grammar grammar, Known known) {
 
     private static final Pattern ADDRESSING = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
 
-    /// Whoever shouts, or writes a sentence or a script that we do not know, is most likely in trouble.
+    /// Whoever shouts, or writes a sentence or a script that we do not know, most likely has an incident.
     private static final Pattern URGENT = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
     /// A whole phrase in lower case, and the command for it.

@@ -60,7 +60,7 @@ public final class Grammar {
                         "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
     }
 
-    /// Only a look can tell what `recover cluster` or `restore cluster` should start from.
+    /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.
     private static Optional<ParsedCommand> withoutSource(Words words) {
         return Stream.of(RecoverySource.Kind.values())
                 .filter(kind -> words.fitsCharset() && words.text().matches("(preview )?" + kind.words() + "( from)?"))
@@ -95,7 +95,7 @@ public final class Grammar {
                 : words;
     }
 
-    /// Whether a whole ask in plain words is followed by a sentence. That is refused too, with the words to say.
+    /// Whether a whole request for a plan is followed by a sentence. That is refused too, with the words to say.
     private static boolean hasBareReason(Command command, Words words) {
         var parts = command.phrase().parts();
         return command.meaning() instanceof Command.Asks

@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What people in a room can refer to, as far as the bot knows without a look.
+/// What people in a room can refer to, as far as the bot knows without observing a cluster.
 ///
-/// - `hasOpenRun`: whether a plan waits or a run is under way there. It is asked late, so that a `stop` never waits for
-/// it
+/// - `hasOpenRun`: whether a plan waits or a run is under way there. It is asked late, so that a `stop` never
+///   waits for it
 public record Known(List<ClusterName> clusters, List<Host> hosts, BooleanSupplier hasOpenRun) {
     public Known {
         clusters = List.copyOf(clusters);

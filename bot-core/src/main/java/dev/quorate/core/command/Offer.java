@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.plan.Phrase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,25 +72,9 @@ public final class Offer {
     private static Optional<Field> field(Phrase.Part part) {
         return switch (part) {
             case Phrase.Word _ -> Optional.empty();
-            case Phrase.Slot(_, var kind, var optional) -> Optional.of(Field.of(name(kind), kind, !optional));
+            case Phrase.Slot(_, var kind, var optional) ->
+                Optional.of(Field.of(kind.name().toLowerCase(Locale.ROOT), kind, !optional));
             case Phrase.Clause(var word, var slot) -> Optional.of(Field.of(word, slot.kind(), false));
-        };
-    }
-
-    private static String name(Phrase.Kind kind) {
-        return switch (kind) {
-            case MEMBER -> "member";
-            case MEMBERS -> "members";
-            case NAME -> "name";
-            case SNAPSHOT -> "snapshot";
-            case ADDRESS -> "address";
-            case CLUSTER -> "cluster";
-            case PLAN -> "plan";
-            case RUN -> "run";
-            case COMMAND -> "command";
-            case REASON -> "reason";
-            case VERSION -> "version";
-            case TIME -> "time";
         };
     }
 

@@ -30,7 +30,7 @@ public sealed interface ParsedCommand {
         PAGE
     }
 
-    /// A question that is answered from a look at the cluster.
+    /// A question that is answered from an observation of the cluster.
     record Inquiry(dev.quorate.core.finding.Question question, Optional<ClusterName> cluster, Optional<Target> member)
             implements ParsedCommand {}
 

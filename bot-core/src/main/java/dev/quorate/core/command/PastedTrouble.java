@@ -3,7 +3,7 @@ package dev.quorate.core.command;
 import java.util.regex.Pattern;
 
 /// Recognizes what a machine wrote about a failure: an alert, an error, a line of a log. Its words are not a request,
-/// even if it says `restart`, `version` or `snapshot`. The bot does not interpret it either, but looks for itself.
+/// even if it says `restart`, `version` or `snapshot`. The bot does not interpret it either, but runs a diagnosis.
 final class PastedTrouble {
     private static final int MOST_TYPED_LINES = 3;
 

@@ -33,7 +33,7 @@ public enum RunWish {
         return Stream.of(values()).filter(wish -> wish.in(text).isPresent()).findFirst();
     }
 
-    /// Returns the digest that the wish names, or an empty string for none. Returns empty if the text is not this wish.
+    /// Returns the digest that the text names, or an empty string for none. Returns empty if it does not match.
     public Optional<String> in(String text) {
         if (text.length() > LONGEST) {
             return Optional.empty();

@@ -28,7 +28,7 @@ record Topics(Sentence sentence, Replies replies) {
     private static final String REQUEST =
             "^(?:i )?(?:what|who|how|when|where|is|do|did|can|need|show|fix|last|anything)|^\\S+(?: \\S+)?$";
 
-    /// A question that has an answer of its own. With a word of trouble in it, most are a case for the diagnosis.
+    /// A question that has an answer of its own. If it also names a fault, the diagnosis answers most.
     Optional<ParsedCommand> particular() {
         if (asksForLogs()) {
             return Optional.of(sentence.host()

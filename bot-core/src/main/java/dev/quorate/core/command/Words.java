@@ -19,12 +19,17 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
     private static final Pattern BRACKETS = Pattern.compile("\\[([^\\]]+)](:\\d+)?");
     private static final Pattern PORT_OF_ETCD = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
 
+    /// Every repetition is possessive, so that it matches in one pass.
+    private static final Pattern SEVERAL = Pattern.compile(
+            "(?i)\\s*+(?:preview\\s++)?+(?:replace|add)\\s++member"
+                + "(?=\\s++[^\\s,]++(?:\\s++with\\s|(?:\\s*+,\\s*+[^\\s,]++){1,8}+(?:\\s*+$|\\s++(?:with|on|because)\\s)))");
+
     Words {
         words = List.copyOf(words);
     }
 
     static Words of(String line) {
-        var text = Plurals.in(shortened(line));
+        var text = pluralize(shortened(line));
         var because = indexOfWord(text, BECAUSE);
         var reason = text.substring(Math.min(because + BECAUSE.length(), text.length()));
         var words = new ArrayList<>(Arrays.stream(text.substring(0, because).split("[\\s,]+", -1))
@@ -37,6 +42,14 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
             words.removeLast();
         }
         return new Words(words, cluster, Optional.of(reason.strip()).filter(why -> !why.isEmpty()));
+    }
+
+    /// Reads `replace member X with Y` and `replace member X,Y` as `replace members`, and `add member X,Y` as `add
+    /// members`. The commands need leading words of their own, but nobody should have to know that. Only a comma
+    /// makes a list: other words after X are a reason.
+    private static String pluralize(String line) {
+        var head = SEVERAL.matcher(line);
+        return head.lookingAt() ? head.group() + "s" + line.substring(head.end()) : line;
     }
 
     /// Cleans a word that came from a card, an alert or a phone: strips quotes, a final period, and a URL or etcd port

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The order of advice. Findings are told by their [Priority], and [#next] picks the one to act on.
+/// The order of advice. Findings are sorted by their [Priority], and [#next] picks the one to act on.
 public final class AdviceOrder {
     private AdviceOrder() {}
 
     /// From first to last.
     private enum Priority {
-        /// The bot's own trouble makes all else doubtful, and no plan can run beside one that has halted.
+        /// A fault of the bot makes all else doubtful, and no plan can run beside one that has halted.
         /// [StandingRun] chooses between `retry` and `abort`.
         BOT_OR_OPEN_RUN,
         /// Any other repair could lose data now. [LostQuorum] first asks for hosts that are away, then advises a

@@ -29,8 +29,7 @@ final class AlmostFullDisk implements Detector {
     public List<Finding> in(ClusterState seen) {
         return ExaminedHost.all(seen)
                 .filter(ExaminedHost::isUp)
-                .flatMap(host -> host.exam().stream()
-                        .flatMap(exam -> exam.disks().stream())
+                .flatMap(host -> host.disks().stream()
                         .filter(disk -> disk.freeBytes() < 2 * FullDisk.LOG_FILE || FullDisk.lacksInodes(disk))
                         .limit(1)
                         .map(disk -> finding(host, disk)))

@@ -8,8 +8,8 @@ import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.SettingNames;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -99,13 +99,10 @@ final class BadSettings implements HostCause {
     /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
     /// empty member. A flag that is filled from the variable would be empty without it.
     private static String surplus(ExaminedHost host, String variable) {
-        var flag = "--"
-                + variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        var flag = "--" + SettingNames.toFlag(variable);
         var given = Pattern.compile("-" + flag.substring(2) + "[= ]\"?\\$\\{?" + variable + "\\b\\}?\"?( |$)");
-        var isCopy = host.unit()
-                .filter(unit ->
-                        given.matcher(String.join(" ", unit.arguments())).find())
-                .isPresent();
+        var isCopy = host.hasUnit(
+                unit -> given.matcher(String.join(" ", unit.arguments())).find());
         return isCopy
                 ? "take out the flag " + flag + ", which only repeats the variable,"
                 : "keep the value of " + flag + ", and take out the variable " + variable;
@@ -120,9 +117,7 @@ final class BadSettings implements HostCause {
 
     private static String withoutUnknown(ExaminedHost host, String flag) {
         return RenamedFlag.of(flag)
-                .filter(_ -> host.view()
-                        .facts()
-                        .etcdVersion()
+                .filter(_ -> host.etcdVersion()
                         .flatMap(version -> DroppedFlags.of(flag, version))
                         .isPresent())
                 .flatMap(renamed -> host.unit().map(renamed::replacementIn))
@@ -130,9 +125,7 @@ final class BadSettings implements HostCause {
     }
 
     private static String unknown(ExaminedHost host, String flag) {
-        return host.view()
-                .facts()
-                .etcdVersion()
+        return host.etcdVersion()
                 .flatMap(version -> DroppedFlags.of(flag, version))
                 .map(dropped -> "etcd " + dropped.since() + " removed the flag --" + flag)
                 .orElse("the installed version does not know the flag --" + flag);

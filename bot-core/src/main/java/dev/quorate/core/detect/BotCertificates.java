@@ -73,12 +73,14 @@ final class BotCertificates implements Detector {
                 .filter(member -> member.view().endpoint().scheme().equals("https"))
                 .toList();
         var own = credentials(seen);
-        // If a member takes the bot as it is, the trouble of the others is theirs.
+        // If a member takes the bot as it is, the fault is with the other members.
         if (members.isEmpty() || members.stream().anyMatch(Patient::answers)) {
             return List.of();
         }
-        var identity = unusable(own).or(() -> dates(own, seen)).or(() -> refused(own, members));
-        return Stream.concat(identity.stream(), authority(own, members).stream())
+        var handshakes =
+                members.stream().flatMap(member -> member.handshake().stream()).toList();
+        var identity = unusable(own).or(() -> dates(own, seen)).or(() -> refused(own, handshakes, seen));
+        return Stream.concat(identity.stream(), authority(own, handshakes, members).stream())
                 .map(finding -> finding.meaning(OWN_TROUBLE))
                 .toList();
     }
@@ -137,12 +139,11 @@ final class BotCertificates implements Detector {
                 }));
     }
 
-    private static Optional<Finding> refused(Credentials own, List<Patient> members) {
-        var handshakes = handshakes(members);
+    private static Optional<Finding> refused(Credentials own, List<Contact.Tls> handshakes, ClusterState seen) {
         if (handshakes.isEmpty() || !handshakes.stream().allMatch(Contact.Tls::refusesUs)) {
             return Optional.empty();
         }
-        var seen = members.getFirst().seen();
+
         var wanted = handshakes.getFirst().authorities();
         var asks = Clue.read(
                 seen.at(),
@@ -183,43 +184,32 @@ final class BotCertificates implements Detector {
                 + " changed. etcd's log gives the reason after \"rejected connection\".";
     }
 
-    private static Optional<Finding> authority(Credentials own, List<Patient> members) {
-        var handshakes = handshakes(members);
-        return own.authority()
-                .flatMap(file -> file.content()
-                        .filter(ca -> !handshakes.isEmpty()
-                                && handshakes.stream()
-                                        .noneMatch(tls -> tls.shown().isSignedBy(ca)))
-                        .map(ca -> AUTHORITY
-                                .at(
-                                        BOT,
-                                        "My CA file " + file.path()
-                                                + " has not signed the certificates that the members show.")
-                                .shownBy(Clue.read(
-                                        members.getFirst().seen().at(),
-                                        handshakes.getFirst().dialed() + " shows one from "
-                                                + Figures.foreign(handshakes
-                                                        .getFirst()
-                                                        .shown()
-                                                        .issuer()) + ". My file holds "
-                                                + Figures.foreign(ca.subject()) + " of " + Utc.day(ca.from()) + "."))
-                                .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy "
-                                        + members.stream()
-                                                .flatMap(member -> member
-                                                        .unit()
-                                                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE"))
-                                                        .map(path -> path + " of " + member.host())
-                                                        .stream())
-                                                .findFirst()
-                                                .orElse("the cluster's CA certificate")
-                                        + " to " + file.path() + " on my machine. I need no restart."))));
-    }
-
-    private static List<Contact.Tls> handshakes(List<Patient> members) {
-        return members.stream()
-                .flatMap(member ->
-                        member.vitals().clientPort() instanceof Contact.Tls tls ? Stream.of(tls) : Stream.empty())
-                .toList();
+    private static Optional<Finding> authority(Credentials own, List<Contact.Tls> handshakes, List<Patient> members) {
+        var ca = own.authority().flatMap(Credentials.Pem::content).orElse(null);
+        if (ca == null
+                || handshakes.isEmpty()
+                || handshakes.stream().anyMatch(tls -> tls.shown().isSignedBy(ca))) {
+            return Optional.empty();
+        }
+        var file = own.authority().orElseThrow().path();
+        var first = handshakes.getFirst();
+        var source = members.stream()
+                .flatMap(member -> member
+                        .unit()
+                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE"))
+                        .map(path -> path + " of " + member.host())
+                        .stream())
+                .findFirst()
+                .orElse("the cluster's CA certificate");
+        return Optional.of(AUTHORITY
+                .at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
+                .shownBy(Clue.read(
+                        members.getFirst().seen().at(),
+                        first.dialed() + " shows one from "
+                                + Figures.foreign(first.shown().issuer()) + ". My file holds "
+                                + Figures.foreign(ca.subject()) + " of " + Utc.day(ca.from()) + "."))
+                .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source + " to "
+                        + file + " on my machine. I need no restart.")));
     }
 
     /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.

@@ -14,7 +14,6 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// etcd answers, and turns the bot away.
 final class BotLogin implements Detector {
@@ -53,12 +52,10 @@ final class BotLogin implements Detector {
 
     /// Asking for the reason takes another login, for which the first answer may not have had the time.
     private static Optional<Finding> unspecified(ClusterState seen) {
-        return seen.endpoints().stream()
-                .flatMap(view -> view instanceof EndpointView.Silent silent
-                                && silent.kind() == EndpointView.Silence.DENIED
-                                && seen.exam().of(view.endpoint()).isPresent()
-                        ? Stream.of(silent)
-                        : Stream.empty())
+        return Patient.all(seen).stream()
+                .flatMap(member -> member.silence().stream())
+                .filter(silent -> silent.kind() == EndpointView.Silence.DENIED
+                        && seen.exam().of(silent.endpoint()).isPresent())
                 .findFirst()
                 .map(silent -> PASSWORD.at(new Subject.Bot(), "etcd does not let me in.")
                         .shownBy(Clue.read(silent.evidence().at(), silent.endpoint() + ": " + silent.why() + "."))

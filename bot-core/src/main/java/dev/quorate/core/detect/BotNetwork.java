@@ -159,8 +159,7 @@ final class BotNetwork implements Detector {
                 .at(
                         subject(blocked),
                         "etcd runs on "
-                                + Amounts.list(
-                                        blocked.stream().map(Patient::host).toList())
+                                + Patient.listHosts(blocked)
                                 + ", but I cannot connect to its client port " + port + ".")
                 .shownBy(silence(first), lifeBehindClosedPort(first).orElseThrow())
                 .meaning("Either a firewall is in my way, or etcd listens at another address. Other clients may be"
@@ -182,14 +181,9 @@ final class BotNetwork implements Detector {
         if (Copies.growing(seen).contains(member.host())) {
             return Optional.of(Clue.read(seen.at(), member.host() + " commits entries, so it has a quorum."));
         }
-        var runs = member.unit()
-                .filter(unit -> unit.running() && unit.activeState().equals("active"))
-                .isPresent();
-        // A member that is stopping closes its client port first. One that is frozen drops calls once its queue is
-        // full.
-        var frozen = seen.exam()
-                .of(member.host())
-                .flatMap(HostExam::process)
+        var runs = member.hasUnit(unit -> unit.running() && unit.activeState().equals("active"));
+        // A member that is stopping closes its client port first. A frozen one drops calls once its queue is full.
+        var frozen = member.process()
                 .filter(process -> process.state() != HostExam.EtcdProcess.State.RUNNING)
                 .isPresent();
         if (frozen || (member.unit().isPresent() && !runs)) {

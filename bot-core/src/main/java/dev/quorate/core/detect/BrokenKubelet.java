@@ -1,7 +1,6 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
@@ -52,10 +51,7 @@ final class BrokenKubelet implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        if (!host.isMember()
-                || host.unit()
-                        .filter(unit -> !unit.isPod() || unit.running() || unit.masked())
-                        .isPresent()) {
+        if (!host.isMember() || host.hasUnit(unit -> !unit.isPod() || unit.running() || unit.masked())) {
             return Optional.empty();
         }
         var recent = recent(host);
@@ -77,8 +73,8 @@ final class BrokenKubelet implements HostCause {
     }
 
     private static LastStart recent(ExaminedHost host) {
-        var from = host.seen().at().plus(host.view().facts().skew()).minus(RECENT);
-        return new LastStart(host.seen().exam().log(host.address()).stream()
+        var from = host.hostTime().minus(RECENT);
+        return new LastStart(host.log().stream()
                 .filter(line -> line.source() == Source.KUBELET && line.at().isAfter(from))
                 .toList());
     }
@@ -106,14 +102,12 @@ final class BrokenKubelet implements HostCause {
                                                 + " to start from.")));
     }
 
-    /// Without a manifest that can be read, a look finds no unit.
+    /// Without a manifest that can be read, an observation finds no unit.
     private static Optional<Finding> unreadable(ExaminedHost host, LastStart recent) {
         if (!(host.view().facts().owner() instanceof HostView.Nobody)) {
             return Optional.empty();
         }
-        var files = host.exam().map(HostExam::files).orElse(List.of()).stream()
-                .map(SizedFile::path)
-                .toList();
+        var files = host.files().stream().map(SizedFile::path).toList();
         if (files.contains(Container.MANIFEST)) {
             return Optional.of(manifest(host, "its manifest is not valid")
                     .shownBy(recent.clues(REJECTED))
@@ -139,7 +133,7 @@ final class BrokenKubelet implements HostCause {
 
     /// A container that has started since shows that kubelet got over it.
     private static boolean hasStartedSince(LogLine complaint, ExaminedHost host) {
-        return new LastStart(host.seen().exam().log(host.address()))
+        return new LastStart(host.log())
                 .find(LastStart.RUNNING)
                 .filter(start -> start.line().at().isAfter(complaint.at()))
                 .isPresent();

@@ -68,9 +68,7 @@ final class CannotListen implements HostCause {
         return host.exam().stream()
                 .flatMap(exam -> exam.listeners().stream())
                 .filter(listener -> listener.port() == Integer.parseInt(port))
-                .filter(listener -> host.unit()
-                        .filter(unit -> unit.mainPid() == listener.pid())
-                        .isEmpty())
+                .filter(listener -> !host.hasUnit(unit -> unit.mainPid() == listener.pid()))
                 .findFirst();
     }
 

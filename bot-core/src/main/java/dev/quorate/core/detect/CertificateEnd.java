@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// When one certificate that a cluster depends on ends.
 ///
 /// - `where`: a member's host, or the bot
-/// - `name`: its file, or its subject where only a port has shown it. Within one look, `what`, `where` and `name` are
-///   unique together.
+/// - `name`: its file, or its subject where only a port has shown it. Within one observation, `what`, `where`
+///   and `name` are unique together.
 public record CertificateEnd(What what, Subject where, String name, Instant notAfter) {
     public enum What {
         CLIENT_PORT("client port"),
@@ -40,8 +40,8 @@ public record CertificateEnd(What what, Subject where, String name, Instant notA
         }
     }
 
-    /// Returns every certificate in this look, the one that ends first at the front. A look with `Detail.CERTIFICATES`
-    /// has all of them. One with `Detail.VITALS` lacks the peer ports of hosts without a login.
+    /// Returns every observed certificate, the one that expires first at the front. `Detail.CERTIFICATES` gives all of
+    /// them. `Detail.VITALS` lacks the peer ports of hosts without a login.
     public static List<CertificateEnd> in(ClusterState seen) {
         var byName = new LinkedHashMap<List<Object>, CertificateEnd>();
         Stream.concat(Patient.all(seen).stream().flatMap(CertificateEnd::of), ofTheBot(seen))

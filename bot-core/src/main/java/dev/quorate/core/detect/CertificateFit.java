@@ -105,7 +105,7 @@ final class CertificateFit implements Detector {
         if (member.unit().flatMap(unit -> unit.setting("ETCD_DISCOVERY_SRV")).isPresent()) {
             return Optional.empty();
         }
-        return used(member, Role.PEER)
+        return UsedCertificate.find(member, Role.PEER)
                 .filter(peer -> !peer.facts().names().isEmpty()
                         && !peer.chain()
                                 .map(chain -> chain.isFor(dialed))
@@ -129,9 +129,9 @@ final class CertificateFit implements Detector {
             return Optional.empty();
         }
         var witness = others.getFirst();
-        var theirs = used(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
+        var theirs = UsedCertificate.find(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
         if (others.stream().noneMatch(other -> takes(other, member).orElse(true))) {
-            return used(member, Role.PEER)
+            return UsedCertificate.find(member, Role.PEER)
                     .map(peer -> AUTHORITY
                             .on(
                                     member.host(),
@@ -142,7 +142,7 @@ final class CertificateFit implements Detector {
                             .curedBy(signAnew(member, peer, "for " + member.host())));
         }
         if (others.stream().noneMatch(other -> takes(member, other).orElse(true))) {
-            return used(member, Role.PEER_CA)
+            return UsedCertificate.find(member, Role.PEER_CA)
                     .map(ca -> AUTHORITY
                             .on(member.host(), about(member, ca) + " is not the CA of the other members.")
                             .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
@@ -153,11 +153,9 @@ final class CertificateFit implements Detector {
 
     /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
     private static Optional<Boolean> takes(Patient judge, Patient member) {
-        return used(judge, Role.PEER_CA)
-                .flatMap(UsedCertificate::chain)
+        return UsedCertificate.findChain(judge, Role.PEER_CA)
                 .filter(bundle -> bundle.all().size() <= WHOLE_BUNDLE)
-                .flatMap(ca ->
-                        used(member, Role.PEER).flatMap(UsedCertificate::chain).map(chain -> chain.isSignedBy(ca)));
+                .flatMap(ca -> UsedCertificate.findChain(member, Role.PEER).map(chain -> chain.isSignedBy(ca)));
     }
 
     private static Optional<Finding> peerUsage(Patient member) {
@@ -166,8 +164,8 @@ final class CertificateFit implements Detector {
                         .or(() -> unit.configFile()
                                 .map(file -> file.settings().get("peer-transport-security.client-cert-file"))))
                 .isPresent();
-        var asClient = used(member, Role.PEER_CA).isPresent() && !hasAnother;
-        return used(member, Role.PEER)
+        var asClient = UsedCertificate.find(member, Role.PEER_CA).isPresent() && !hasAnother;
+        return UsedCertificate.find(member, Role.PEER)
                 .flatMap(peer -> peer.chain()
                         .filter(chain -> !chain.servesServer() || (asClient && !chain.servesClient()))
                         .map(chain -> lacking(member, peer, chain.servesServer() ? "clientAuth" : "serverAuth")));
@@ -176,11 +174,7 @@ final class CertificateFit implements Detector {
     /// The log is the last resort, for reasons that no file shows.
     private static Optional<Finding> refused(Patient member) {
         var seen = member.seen();
-        var started = seen.exam()
-                .of(member.host())
-                .flatMap(HostExam::process)
-                .map(HostExam.EtcdProcess::started)
-                .orElse(Instant.MIN);
+        var started = member.process().map(HostExam.EtcdProcess::started).orElse(Instant.MIN);
         // A member that is turned away for its address only sees its connections closed.
         var stranger = Pattern.compile("rejected connection.*tls: \\W{0,2}"
                 + Pattern.quote(member.host().value()) + "\\W{0,2} does not match any of");
@@ -199,7 +193,7 @@ final class CertificateFit implements Detector {
         }
         var rejection = Pattern.compile(
                 "rejected connection.*" + Pattern.quote(member.host().value()) + "\\]?:");
-        var peer = used(member, Role.PEER);
+        var peer = UsedCertificate.find(member, Role.PEER);
         return Optional.of(REFUSED.on(
                         member.host(),
                         "The other members refuse the certificate of " + member.host()
@@ -221,7 +215,7 @@ final class CertificateFit implements Detector {
     /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.
     private static Optional<Finding> gateway(Patient member) {
         var lines = member.logged(WRONG_USAGE);
-        return used(member, Role.SERVER)
+        return UsedCertificate.find(member, Role.SERVER)
                 .filter(server -> !lines.isEmpty()
                         && server.chain().filter(chain -> !chain.servesClient()).isPresent())
                 .map(server -> lacking(member, server, "clientAuth")
@@ -240,7 +234,7 @@ final class CertificateFit implements Detector {
         if (!member.isSilent(EndpointView.Silence.TLS) || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
             return Optional.empty();
         }
-        var server = used(member, Role.SERVER)
+        var server = UsedCertificate.find(member, Role.SERVER)
                 .filter(file -> file.chain()
                         .filter(chain -> chain.leaf().equals(tls.shown().leaf()))
                         .isPresent())
@@ -269,7 +263,7 @@ final class CertificateFit implements Detector {
                     .on(member.host(), member.host() + " refuses my certificate, which the other members take.")
                     .shownBy(Patient.last(member.logged(COMPLAINT)))
                     .curedBy(new Cure.ByHand("Compare "
-                            + used(member, Role.CLIENT_CA)
+                            + UsedCertificate.find(member, Role.CLIENT_CA)
                                     .map(UsedCertificate::name)
                                     .orElse("the --trusted-ca-file")
                             + " on " + member.host() + " with that of the others, and check its clock. etcd reads a CA"
@@ -298,9 +292,5 @@ final class CertificateFit implements Detector {
 
     private static String issuer(UsedCertificate used) {
         return Figures.foreign(used.chain().map(CertificateChain::issuer).orElse(""));
-    }
-
-    private static Optional<UsedCertificate> used(Patient member, Role role) {
-        return Optional.ofNullable(UsedCertificate.of(member).get(role));
     }
 }

@@ -110,8 +110,7 @@ final class DamagedData implements HostCause {
                 .or(() -> logged(host, IN_LIBRARY, DAMAGED_DATABASE, "it crashes while it reads its database")
                         .map(found -> found.shownBy(host.lastStart().clues(CRASH))))
                 .or(() -> host.data()
-                        .filter(data -> data.damaged()
-                                && host.unit().filter(UnitFacts::running).isEmpty())
+                        .filter(data -> data.damaged() && !host.hasUnit(UnitFacts::running))
                         .map(data -> down(host, DAMAGED_LOG, "its write-ahead log is damaged")
                                 .shownBy(host.read(
                                         "I read the log in " + data.path() + ", and etcd would not start from it."))));

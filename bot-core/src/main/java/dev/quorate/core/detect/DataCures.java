@@ -15,7 +15,7 @@ import java.util.Optional;
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
 record DataCures(ExaminedHost host) {
 
-    /// Whether starting etcd from the data on this host loses nothing, as far as the look shows.
+    /// Whether starting etcd from the data on this host loses nothing, as far as the observation shows.
     static boolean isSafeToStart(ExaminedHost host) {
         return host.hasLog()
                 && !host.seen().holdsOutdatedLog(host.address())

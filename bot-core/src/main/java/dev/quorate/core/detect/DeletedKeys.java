@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.KeyLoss;
@@ -100,8 +101,7 @@ final class DeletedKeys implements Detector {
                             + "). That stops the cluster, and loses all writes since the snapshot"
                             + (missed == 0
                                     ? "."
-                                    : ", including " + missed + (missed == 1 ? " revision" : " revisions")
-                                            + " from before the deletion.")
+                                    : ", including " + Amounts.count(missed, "revision") + " from before the deletion.")
                             + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has."),
                     BotCommand.restore(snapshot),
                     Cure.Turn.INSTEAD);

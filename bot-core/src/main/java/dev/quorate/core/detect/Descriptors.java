@@ -42,11 +42,7 @@ final class Descriptors implements Detector {
 
     /// A member at its limit serves no metrics, so the host's figures come first.
     private static Optional<Finding> in(Patient member) {
-        var process = member.seen()
-                .exam()
-                .of(member.host())
-                .flatMap(HostExam::process)
-                .filter(one -> one.mostOpenFiles() > 0);
+        var process = member.process().filter(one -> one.mostOpenFiles() > 0);
         long open = process.map(HostExam.EtcdProcess::openFiles)
                 .or(() -> member.now(Metric.OPEN_FILES))
                 .orElse(0L);

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The members' hashes differed when a snapshot was taken. The watch asks for no hashes, so only this tells it. A look
-/// that has compared the data itself leaves the matter to [DifferentData], which knows the cure.
+/// The members' hashes differed when a snapshot was taken. The watch asks for no hashes, so only this tells it. If the
+/// observation has compared the data itself, [DifferentData] reports that, with the cure.
 final class DifferedAtSnapshot implements Detector {
     static final Code CODE = new Code(
             "snapshot-members-differ",

@@ -1,7 +1,5 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
@@ -20,8 +18,9 @@ record Differences(Patient member, List<Patient> models) {
 
     /// Without a quorum, the members that still answer are the best there are.
     static Differences of(Patient member) {
+        // A masked unit shows no settings.
         var others = member.others().stream()
-                .filter(other -> isComparable(other) && isComparable(member))
+                .filter(other -> other.hasUnit(unit -> !unit.masked()) && member.hasUnit(unit -> !unit.masked()))
                 .toList();
         var serving = others.stream().filter(Patient::serves).toList();
         return new Differences(
@@ -29,13 +28,8 @@ record Differences(Patient member, List<Patient> models) {
                 serving.isEmpty() ? others.stream().filter(Patient::answers).toList() : serving);
     }
 
-    /// A masked unit shows no settings.
-    private static boolean isComparable(Patient member) {
-        return member.unit().filter(unit -> !unit.masked()).isPresent();
-    }
-
     String modelNames() {
-        return Amounts.list(models.stream().map(Patient::host).toList());
+        return Patient.listHosts(models);
     }
 
     /// Returns a clause for each difference in the program, its user, the certificates and the address.
@@ -53,19 +47,13 @@ record Differences(Patient member, List<Patient> models) {
                                 "the unit's user",
                                 one -> one.unit()
                                         .map(unit -> unit.user().isEmpty() ? "root" : Figures.foreign(unit.user()))),
-                        differing(
-                                "the issuer of the peer certificate",
-                                one -> chain(one, Role.PEER)
-                                        .map(CertificateChain::issuer)
-                                        .map(Figures::foreign)),
-                        differing(
-                                "the issuer of the server certificate",
-                                one -> chain(one, Role.SERVER)
-                                        .map(CertificateChain::issuer)
-                                        .map(Figures::foreign)),
-                        unlike(one -> chain(one, Role.PEER_CA).map(ca -> Set.copyOf(ca.all())))
+                        differing("the issuer of the peer certificate", one -> findIssuer(one, Role.PEER)),
+                        differing("the issuer of the server certificate", one -> findIssuer(one, Role.SERVER)),
+                        unlike(one -> UsedCertificate.findChain(one, Role.PEER_CA)
+                                        .map(ca -> Set.copyOf(ca.all())))
                                 .map(_ -> "the CA file for peers has other certificates"),
-                        unlike(one -> chain(one, Role.CLIENT_CA).map(ca -> Set.copyOf(ca.all())))
+                        unlike(one -> UsedCertificate.findChain(one, Role.CLIENT_CA)
+                                        .map(ca -> Set.copyOf(ca.all())))
                                 .map(_ -> "the CA file for clients has other certificates"),
                         unlike(LostAddress::hasOwn)
                                 .filter(theirs -> theirs)
@@ -135,6 +123,10 @@ record Differences(Patient member, List<Patient> models) {
                 .map(Version::toString);
     }
 
+    private static Optional<String> findIssuer(Patient member, Role role) {
+        return UsedCertificate.findChain(member, role).map(chain -> Figures.foreign(chain.issuer()));
+    }
+
     private static Optional<String> programSize(Patient member) {
         return member.unit()
                 .filter(unit -> unit.container().isEmpty())
@@ -142,10 +134,6 @@ record Differences(Patient member, List<Patient> models) {
                 .flatMap(
                         command -> member.exam().flatMap(exam -> exam.timeline().of(command.program())))
                 .map(file -> Figures.count(file.bytes()) + " bytes");
-    }
-
-    private static Optional<CertificateChain> chain(Patient member, Role role) {
-        return Optional.ofNullable(UsedCertificate.of(member).get(role)).flatMap(UsedCertificate::chain);
     }
 
     private static Settings settings(Patient member) {

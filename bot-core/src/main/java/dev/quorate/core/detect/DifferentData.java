@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -60,7 +61,7 @@ final class DifferentData implements Detector {
                 : DIFFERS.on(
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
-                                + (odd.size() == 1 ? " holds" : " hold") + " different data from the majority.");
+                                + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority.");
         var split = Split.in(seen);
         return finding.shownBy(split.map(sides -> SplitCluster.evidence(sides, seen))
                         .orElseGet(() -> different.groups().stream()

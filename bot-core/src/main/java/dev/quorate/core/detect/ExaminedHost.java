@@ -11,16 +11,21 @@ import dev.quorate.core.cluster.HostLookups;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
-import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.plan.Mask;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// One host that a look reached, with what the detectors of hosts and data ask about it.
+/// One host that was reached in an observation, with the facts that the detectors of hosts and data need.
 record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, LastStart lastStart) {
 
     static Stream<ExaminedHost> all(ClusterState seen) {
@@ -29,6 +34,12 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
                 .map(view -> new ExaminedHost(seen, health, view, LastStart.on(view, seen)));
+    }
+
+    static Optional<ExaminedHost> at(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached view
+                ? Optional.of(new ExaminedHost(seen, seen.health(), view, LastStart.on(view, seen)))
+                : Optional.empty();
     }
 
     Address address() {
@@ -49,6 +60,41 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
 
     Optional<HostExam> exam() {
         return seen.exam().of(address());
+    }
+
+    List<HostExam.FileSystem> disks() {
+        return exam().map(HostExam::disks).orElse(List.of());
+    }
+
+    List<SizedFile> files() {
+        return exam().map(HostExam::files).orElse(List.of());
+    }
+
+    List<LogLine> log() {
+        return seen.exam().log(address());
+    }
+
+    Optional<Version> etcdVersion() {
+        return view.facts().etcdVersion();
+    }
+
+    /// The time of the observation by the host's own clock, which dates its log.
+    Instant hostTime() {
+        return seen.at().plus(view.facts().skew());
+    }
+
+    boolean hasUnit(Predicate<UnitFacts> test) {
+        return unit().filter(test).isPresent();
+    }
+
+    /// Whether a run of the bot keeps etcd down here. Then the run says how to go on.
+    boolean isHeldByPlan() {
+        return hasUnit(unit -> unit.masked() && Mask.isOurs(unit));
+    }
+
+    /// Whether etcd would have a quorum as soon as it runs here, as a lone member has.
+    boolean couldServe() {
+        return quorum().isPresent() || seen.endpoints().size() == 1;
     }
 
     HostLookups lookups() {
@@ -94,17 +140,12 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
 
     /// Whether a person stopped the unit. What its last start said may have been put right since.
     boolean isStopped() {
-        return unit().filter(unit -> unit.activeState().equals("inactive")).isPresent();
+        return hasUnit(unit -> unit.activeState().equals("inactive"));
     }
 
     /// How its data relates to that of the quorum, if there is one.
     Optional<Copies.Standing> standing() {
         return quorum().map(clear -> new Copies(seen, clear).standing(address()));
-    }
-
-    /// Returns the gate's verdict on a start from the data that it has.
-    StartVerdict startVerdict() {
-        return StartGate.forecast(StartRequest.toRejoin(address(), seen), seen);
     }
 
     /// Why the gate would never let its data vote again.
@@ -114,8 +155,7 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
 
     /// The size of its database.
     Optional<Long> databaseBytes() {
-        return exam().stream()
-                .flatMap(exam -> exam.files().stream())
+        return files().stream()
                 .filter(file -> file.path().endsWith("/member/snap/db"))
                 .map(SizedFile::bytes)
                 .findFirst();

@@ -37,9 +37,9 @@ record FaultCheck(ExaminedHost host) {
     private record Rule(Pattern logged, Function<MatchResult, State> now) {}
 
     State of(LogLine line) {
-        var isRetried = host.unit().filter(HostView.UnitFacts::stopped).isEmpty() && !hasChangedSince(line);
-        var now = host.seen().at().plus(host.view().facts().skew());
-        if (isRetried && line.at().plus(JUST_NOW).isAfter(now)) {
+        var isRetried = !host.hasUnit(HostView.UnitFacts::stopped) && !hasChangedSince(line);
+
+        if (isRetried && line.at().plus(JUST_NOW).isAfter(host.hostTime())) {
             return State.HOLDS;
         }
         return rules(line)
@@ -104,7 +104,7 @@ record FaultCheck(ExaminedHost host) {
                 new Rule(FullDisk.NO_SPACE, _ -> disks(disk -> FullDisk.isFull(disk, true))),
                 new Rule(
                         READ_ONLY,
-                        _ -> host.unit().filter(HostView.UnitFacts::stopped).isPresent()
+                        _ -> host.hasUnit(HostView.UnitFacts::stopped)
                                 ? disks(HostExam.FileSystem::readOnly)
                                 : State.UNKNOWN),
                 new Rule(
@@ -187,9 +187,7 @@ record FaultCheck(ExaminedHost host) {
     }
 
     private boolean hasEnvironmentFiles() {
-        return host.unit()
-                .filter(unit -> setup().keySet().containsAll(unit.environmentFiles()))
-                .isPresent();
+        return host.hasUnit(unit -> setup().keySet().containsAll(unit.environmentFiles()));
     }
 
     private State address(String wanted) {
@@ -210,10 +208,10 @@ record FaultCheck(ExaminedHost host) {
     }
 
     private State disks(Predicate<HostExam.FileSystem> isFaulty) {
-        return holdsIf(host.exam()
-                .map(HostExam::disks)
-                .filter(all -> !all.isEmpty())
-                .map(all -> all.stream().anyMatch(isFaulty)));
+        if (host.disks().isEmpty()) {
+            return State.UNKNOWN;
+        }
+        return host.disks().stream().anyMatch(isFaulty) ? State.HOLDS : State.MENDED;
     }
 
     private State command(Predicate<EtcdCommand> isCorrected) {
@@ -223,8 +221,7 @@ record FaultCheck(ExaminedHost host) {
     private boolean hasClusterVersion() {
         return host.seen()
                 .clusterVersion()
-                .flatMap(needed ->
-                        host.view().facts().etcdVersion().filter(installed -> installed.compareTo(needed) >= 0))
+                .flatMap(needed -> host.etcdVersion().filter(installed -> installed.compareTo(needed) >= 0))
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -46,7 +47,7 @@ final class FewMembers implements Detector {
         if (2 * voters.size() < seen.endpoints().size()) {
             return List.of(FEW.inCluster("Most members are gone: my configuration has "
                             + seen.endpoints().size() + " endpoints, and "
-                            + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left.")
+                            + Amounts.count(voters.size(), "voter is", "voters are") + " left.")
                     .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
                             + " stops the cluster."
                             + (seen.lineage().heldDown().isEmpty()
@@ -59,7 +60,8 @@ final class FewMembers implements Detector {
                 outside.stream().filter(seen.lineage().heldDown()::contains).toList();
         return leftOut.isEmpty()
                 ? List.of()
-                : List.of(FEW.inCluster("A plan of mine has left " + LostQuorum.names(leftOut) + " out of the cluster.")
+                : List.of(FEW.inCluster(
+                                "A plan of mine has left " + Figures.joinWithAnd(leftOut) + " out of the cluster.")
                         .shownBy(Clue.read(seen.at(), clear.quorum().words()))
                         .curedBy(cures(leftOut, clear, seen)));
     }
@@ -75,7 +77,7 @@ final class FewMembers implements Detector {
         var away = outside.stream().filter(host -> GoneHost.isAway(host, seen)).toList();
         var otherwise = Spares.in(seen).stream()
                 .findFirst()
-                .map(spare -> adding("Add another host.", spare, seen))
+                .<Cure>map(spare -> new Cure.Command("Add another host.", BotCommand.add(spare, seen)))
                 .orElse(new Cure.ByHand(
                         "Prepare other hosts and add them, or take those that have left out of `endpoints` in"
                                 + " my configuration."));
@@ -91,9 +93,5 @@ final class FewMembers implements Detector {
                 ? "Bring " + ready.getFirst() + " back:"
                 : "Bring the others back. They join one at a time:";
         return List.of(new Cure.Command(words, BotCommand.add(ready, seen)));
-    }
-
-    private static Cure adding(String words, Address host, ClusterState seen) {
-        return new Cure.Command(words, BotCommand.add(host, seen));
     }
 }

@@ -1,15 +1,22 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.CertificateChain;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/// Numbers, lists and foreign names as they stand in a finding.
+/// Formats numbers, foreign names and paths for a finding.
 public final class Figures {
 
     private Figures() {}
 
     static String count(long count) {
         return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    /// Returns `a and b and c`.
+    static String joinWithAnd(List<?> items) {
+        return items.stream().map(Object::toString).collect(Collectors.joining(" and "));
     }
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.

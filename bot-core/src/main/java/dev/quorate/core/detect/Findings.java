@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What one look adds up to. Detectors each see their own cause; here they are weighed against each other, so that
-/// following the first cure is never worse than doing nothing.
+/// Runs the detectors on one observation. Each sees only its own cause, so the findings are weighed against each other
+/// here: following the first cure must never be worse than doing nothing.
 public final class Findings {
     private Findings() {}
 
@@ -80,12 +80,12 @@ public final class Findings {
         return isSnapshotWarning(finding) || finding.code().equals(DifferedAtSnapshot.CODE);
     }
 
-    /// Whether it is about the backups, and says nothing against etcd.
+    /// Whether it is about the snapshots, and says nothing against etcd.
     public static boolean isSnapshotWarning(Finding finding) {
         return SnapshotFaults.CODES.contains(finding.code());
     }
 
-    /// Whether something other than the backups is wrong now.
+    /// Whether something other than the snapshots is wrong now.
     public static boolean affectsHealth(Finding finding) {
         return finding.matters() && !isSnapshotWarning(finding);
     }
@@ -162,7 +162,7 @@ public final class Findings {
             return found;
         }
         var cure = new Cure.Command(
-                "Replace " + LostQuorum.names(hosts) + " in one plan. They get their data from the others.",
+                "Replace " + Figures.joinWithAnd(hosts) + " in one plan. They get their data from the others.",
                 BotCommand.replace(hosts, List.of()));
         return found.stream()
                 .map(finding -> toReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)

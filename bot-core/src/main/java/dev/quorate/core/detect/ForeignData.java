@@ -2,7 +2,6 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -104,10 +103,7 @@ final class ForeignData implements HostCause {
 
     /// Nothing is wrong with a host that was taken out and stays down.
     private static boolean isRetired(ExaminedHost host) {
-        return !host.isMember()
-                && host.unit()
-                        .filter(unit -> !unit.masked() && (!unit.stopped() || unit.startsAtBoot()))
-                        .isEmpty();
+        return !host.isMember() && !host.hasUnit(unit -> !unit.masked() && (!unit.stopped() || unit.startsAtBoot()));
     }
 
     private static Finding ofOther(ExaminedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
@@ -130,11 +126,7 @@ final class ForeignData implements HostCause {
                         "Find out whose data that is. If nobody needs it on " + host.address()
                                 + ", set it aside. This deletes nothing.",
                         unit.stopCommand(),
-                        new HostFocus(
-                                        host.address(),
-                                        unit.name(),
-                                        host.data().orElseThrow().path(),
-                                        unit.walDirectory().orElse(""))
+                        SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow())
                                 .moveAside("foreign")))
                 .stream()
                 .toList();
@@ -155,11 +147,7 @@ final class ForeignData implements HostCause {
     }
 
     private static List<Cure> rejoining(ExaminedHost host, UnitFacts unit) {
-        var place = new HostFocus(
-                host.address(),
-                unit.name(),
-                host.data().orElseThrow().path(),
-                unit.walDirectory().orElse(""));
+        var place = SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow());
         var name = unit.memberName().matches("[\\w.-]{1,64}")
                 ? unit.memberName()
                 : host.address().value();

@@ -44,8 +44,7 @@ final class FullDisk implements HostCause {
     public Optional<Finding> on(ExaminedHost host) {
         var logged = host.lastStart().clues(NO_SPACE);
 
-        return host.exam().stream()
-                .flatMap(exam -> exam.disks().stream())
+        return host.disks().stream()
                 .filter(disk -> !disk.readOnly() && isFull(disk, !logged.isEmpty()))
                 .filter(_ -> !logged.isEmpty() || !runs(host))
                 .findFirst()

@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,10 +52,12 @@ final class GatewayOff implements Detector {
                         .limit(1)
                         .map(member -> new Cure.ByHand("If a client needs it, set "
                                 + member.setting("enable-grpc-gateway") + " to true on " + hosts(unset)
-                                + (isPod(member) ? ", on one host at a time: kubelet restarts etcd at once." : ".")))
+                                + (member.hasUnit(HostView.UnitFacts::isPod)
+                                        ? ", on one host at a time: kubelet restarts etcd at once."
+                                        : ".")))
                         .toList());
         return List.of(
-                isPod(off.getFirst())
+                off.getFirst().hasUnit(HostView.UnitFacts::isPod)
                         ? finding
                         : finding.curedBy(new Cure.Command(
                                 "The setting takes effect with a restart, one member at a time:",
@@ -69,12 +72,8 @@ final class GatewayOff implements Detector {
                 .isPresent();
         return member.unit()
                 .map(unit -> unit.setting(VARIABLE)
-                        .map(value -> !value.matches("(?i)false|f|0"))
+                        .map(value -> !SettingValues.isFalse(value))
                         .orElse(unit.configFile().isEmpty() || !isOn34));
-    }
-
-    private static boolean isPod(Patient member) {
-        return member.unit().filter(HostView.UnitFacts::isPod).isPresent();
     }
 
     private static String hosts(List<Patient> members) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -15,13 +16,13 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The cures for a member whose host does not answer. No look can tell a host that is off from one that is gone for
-/// good, so a person is asked.
+/// The cures for a member whose host does not answer. No observation can tell a host that is off from one that is
+/// gone for good, so a person is asked.
 final class GoneHost {
     private GoneHost() {}
 
     static String question(List<Address> hosts) {
-        return (hosts.size() == 1 ? "Is " : "Is one of ") + LostQuorum.names(hosts) + " coming back?";
+        return Amounts.plural(hosts.size(), "Is ", "Is one of ") + Figures.joinWithAnd(hosts) + " coming back?";
     }
 
     /// etcd starts by itself on a host that comes back, and no gate is asked. So the members that could then outvote or
@@ -35,12 +36,12 @@ final class GoneHost {
                         .unit(host)
                         .filter(unit -> !unit.stopped())
                         .<Cure>map(unit -> new Cure.ByHand(
-                                "Stop etcd on " + host + " before you bring back " + LostQuorum.names(hosts)
+                                "Stop etcd on " + host + " before you bring back " + Figures.joinWithAnd(hosts)
                                         + ". The data on " + host
                                         + " is missing or old, and that member could outvote one that has more.",
                                 unit.stopCommand()))
                         .stream());
-        var check = new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
+        var check = new Cure.ByHand("Check the power and the network of " + Figures.joinWithAnd(hosts)
                 + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
                 + " that into `endpoints` in my configuration.");
         return Stream.concat(stops, Stream.of(check)).toList();
@@ -95,11 +96,16 @@ final class GoneHost {
                 && Whereabouts.of(seen, clear.id(), member).isEmpty();
     }
 
+    /// Whether etcd answers there.
+    static boolean isAnswering(Address host, ClusterState seen) {
+        return seen.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host));
+    }
+
     /// Whether neither SSH nor etcd answers there.
     static boolean isAway(Address host, ClusterState seen) {
         return seen.host(host).orElse(null) instanceof HostView.Unreached gone
                 && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
-                && seen.answered().stream()
-                        .noneMatch(view -> view.endpoint().address().equals(host));
+                && !isAnswering(host, seen);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,26 +12,25 @@ record KeyPairs(List<Pair> all) {
 
     static KeyPairs of(ExaminedHost host) {
         return new KeyPairs(host.unit().stream()
-                .flatMap(unit -> Stream.of(pair(unit, "ETCD_PEER_", "peer"), pair(unit, "ETCD_", "client")))
+                .flatMap(unit -> Stream.of(pair(unit, "peer-"), pair(unit, "")))
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList());
     }
 
-    private static Optional<Pair> pair(UnitFacts unit, String prefix, String side) {
-        return file(unit, prefix + "CERT_FILE", side + "-transport-security.cert-file")
-                .flatMap(certificate -> file(unit, prefix + "KEY_FILE", side + "-transport-security.key-file")
-                        .map(key -> new Pair(certificate, key)));
+    private static Optional<Pair> pair(UnitFacts unit, String prefix) {
+        return file(unit, prefix + "cert-file")
+                .flatMap(certificate -> file(unit, prefix + "key-file").map(key -> new Pair(certificate, key)));
     }
 
-    private static Optional<String> file(UnitFacts unit, String variable, String key) {
+    private static Optional<String> file(UnitFacts unit, String flag) {
         return unit.configFile()
-                .map(file -> Optional.ofNullable(file.settings().get(key))
+                .map(file -> Optional.ofNullable(file.settings().get(SettingNames.toConfigKey(flag)))
                         .flatMap(path -> unit.container()
                                 .map(inside -> inside.onHost(path))
                                 .orElse(Optional.of(path))))
-                .orElseGet(() -> unit.onHost(variable))
-                .filter(path -> path.matches(StartErrors.PATH));
+                .orElseGet(() -> unit.onHost(SettingNames.toVariable(flag)))
+                .filter(path -> path.matches(LastStart.PATH));
     }
 
     /// Returns a clause that says what etcd's error means, with the files that it can be about.

@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 /// last became ready. A start that has only just begun has said nothing yet, so the one before it counts too.
 
 record LastStart(List<LogLine> lines) {
+    /// Matches a path in a line, as one group.
+    static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
+
     private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
     static final Pattern READY = Pattern.compile("ready to serve client requests");
     static final Pattern RUNNING = Pattern.compile("\"Running: \"|etcd Version: ");
     private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
-    private static final Pattern DIRECTORY = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + StartErrors.PATH);
+    private static final Pattern DIRECTORY = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + PATH);
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
     private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", RUNNING.pattern())
@@ -49,7 +52,8 @@ record LastStart(List<LogLine> lines) {
                 .findFirst()
                 .orElse(BEGINNINGS.getFirst());
         var running = host.unit().filter(UnitFacts::running).isPresent();
-        if (answers(host, seen) || (running && last(marker, sinceReady) < 0 && last(ENDED, sinceReady) < 0)) {
+        if (GoneHost.isAnswering(host.address(), seen)
+                || (running && last(marker, sinceReady) < 0 && last(ENDED, sinceReady) < 0)) {
             // This etcd has come up. Whatever it has complained about since did not keep it from starting.
             return new LastStart(List.of());
         }
@@ -93,8 +97,8 @@ record LastStart(List<LogLine> lines) {
         return new LastStart(log.subList(last(READY, log) + 1, log.size()));
     }
 
-    /// Leaves out what is about kubelet. Without an examination there are the few lines that every look reads, which
-    /// have no time.
+    /// Leaves out what is about kubelet. If the log was not read, there are the few lines that every observation has,
+    /// which have no time.
     private static List<LogLine> log(HostView.Reached host, ClusterState seen) {
         var isPod = host.unit().map(UnitFacts::isPod).orElse(true);
         var examined = seen.exam().log(host.address()).stream()
@@ -114,11 +118,6 @@ record LastStart(List<LogLine> lines) {
         return !latest.isEmpty()
                 && last(ENDED, latest) < 0
                 && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now);
-    }
-
-    private static boolean answers(HostView.Reached host, ClusterState seen) {
-        return seen.answered().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host.address()));
     }
 
     private static int last(Pattern pattern, List<LogLine> lines) {

@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.finding.Clue;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Elections that nobody asked for, and how to take the lead from a member that ails.
+/// Counts the recent leader elections that nobody asked for, and advises moving the leader off a slow member.
 record Leadership(ClusterState seen) {
     static final Duration SPAN = Duration.ofMinutes(15);
 
@@ -111,9 +112,8 @@ record Leadership(ClusterState seen) {
                         && other.serves()
                         && !SlowDisk.ails(other)
                         && !StarvedCpu.ails(other))
-                .min(Comparator.comparing(other -> other.vitals()
-                        .latest()
-                        .map(sample -> sample.timesOf(Metric.WAL_FSYNC).mostExceed())
+                .min(Comparator.comparing(other -> other.allTimes(Metric.WAL_FSYNC)
+                        .map(Histogram::mostExceed)
                         .orElse(SPAN)))
                 .<Cure>map(other -> new Cure.Command(
                         "Move the lead to a member that is well. Writes then no longer wait for " + ailing.host() + ".",

@@ -99,7 +99,7 @@ final class LeftoverEntry implements Detector {
                                         remove)));
     }
 
-    /// Whether the host has no etcd and, as far as it was examined, neither a manifest nor a log.
+    /// Whether the host has no etcd and, as far as its files were listed, neither a manifest nor a log.
     static boolean isCleaned(Address host, ClusterState seen) {
         return seen.facts(host)
                         .filter(facts -> facts.owner() instanceof HostView.Nobody)

@@ -35,9 +35,7 @@ final class LostAddress implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        return Patient.all(host.seen()).stream()
-                .filter(member -> member.host().equals(host.address()))
-                .findFirst()
+        return Patient.at(host.address(), host.seen())
                 .flatMap(member -> moved(host, member))
                 .or(() -> mistyped(host))
                 .map(found -> addresses(host).isEmpty()
@@ -90,22 +88,17 @@ final class LostAddress implements HostCause {
                                         + ", and etcd's settings name the old one.")
                         .shownBy(failure.map(LastStart.Match::clue).stream().toList())
                         .meaning(HostCures.DATA_IS_FINE
-                                + (canKeep(host)
+                                + (host.couldServe()
                                         ? ""
                                         : " The member list names " + old
                                                 + " too, and cannot be changed without a quorum."))
                         .curedBy(cures(host, old, now)));
     }
 
-    /// A lone member has its quorum as soon as it runs.
-    private static boolean canKeep(ExaminedHost host) {
-        return host.quorum().isPresent() || host.seen().endpoints().size() == 1;
-    }
-
     private static List<Cure> cures(ExaminedHost host, String old, String now) {
         var cures = new HostCures(host);
         var back = "give the host its old address back, if no other host has " + old;
-        if (!canKeep(host)) {
+        if (!host.couldServe()) {
             return cures.repair(back);
         }
         var isTls = host.exam().filter(exam -> !exam.certificates().isEmpty()).isPresent();

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Whereabouts;
@@ -166,12 +165,14 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var isSilent = away.stream().allMatch(host -> GoneHost.isAway(host, seen));
         var finding = isSilent
                 ? HOSTS_AWAY
-                        .inCluster("There is no quorum, because I reach neither etcd nor SSH on " + names(away) + ".")
+                        .inCluster("There is no quorum, because I reach neither etcd nor SSH on "
+                                + Figures.joinWithAnd(away) + ".")
                         .meaning(EFFECT
                                 + " Either the hosts are down, or the network is split and they still serve clients."
                                 + " Their console tells which.")
                 : HOSTS_AWAY
-                        .inCluster("There is no quorum without " + names(away) + ", where etcd does not run.")
+                        .inCluster("There is no quorum without " + Figures.joinWithAnd(away)
+                                + ", where etcd does not run.")
                         .meaning(EFFECT);
         return rebuilt(finding.shownBy(copies()), away);
     }
@@ -193,7 +194,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
 
     private Finding lost(List<Address> withoutData, List<Address> away) {
         return rebuilt(
-                LOST.inCluster("The quorum cannot return by itself: the data on " + names(withoutData)
+                LOST.inCluster("The quorum cannot return by itself: the data on " + Figures.joinWithAnd(withoutData)
                                 + " is gone or damaged.")
                         .shownBy(copies())
                         .meaning(EFFECT),
@@ -218,14 +219,19 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                                 && !one.cures().isEmpty())
                         .findFirst()
                         .map(Finding::cures)
-                        .orElse(List.of(new Cure.ByHand(
-                                "Put etcd's unit or manifest back on " + names(away) + ". That loses nothing.")))
+                        .orElse(List.of(new Cure.ByHand("Put etcd's unit or manifest back on "
+                                + Figures.joinWithAnd(away) + ". That loses nothing.")))
                 : GoneHost.bringingBack(silent, seen);
     }
 
     private List<Cure> rebuilding() {
         var resort = new LastResort(seen);
-        var second = SecondHistory.hosts(seen);
+        // A move to new disks looks like a new cluster too, so members must also reject each other.
+        var founders = SecondHistory.hosts(seen);
+        var second = !founders.isEmpty()
+                        && seen.voterHosts().stream().anyMatch(host -> Obstacles.isRejectedByPeer(host, seen))
+                ? founders
+                : List.<Address>of();
         Predicate<Address> isUnfit = host -> isDamaged(host) || second.contains(host);
         var survivor = resort.survivors().stream().filter(isUnfit.negate()).findFirst();
         var snapshot = resort.snapshot(survivor);
@@ -294,11 +300,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .map(data -> new Cure.ByHand(
                                 why + " On " + host + ", set it aside. This deletes nothing.",
                                 unit.stopCommand(),
-                                new HostFocus(
-                                                host,
-                                                unit.name(),
-                                                data.path(),
-                                                unit.walDirectory().orElse(""))
+                                SetAsideData.focusOn(host, unit, data)
                                         .moveAside(hasBegunAgain ? "second" : "damaged"))));
     }
 
@@ -308,9 +310,5 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 ? List.of()
                 : List.of(Clue.read(
                         seen.at(), held.stream().map(Copies.Held::words).collect(Collectors.joining(", "))));
-    }
-
-    static String names(List<Address> hosts) {
-        return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
@@ -95,19 +94,14 @@ final class MissingData implements Detector {
     private static List<Cure> givingUp(Address host, Copies copies) {
         var seen = copies.seen();
         var unit = seen.unit(host).orElseThrow();
-        var path = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow().path();
+        var data = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
         return List.of(
                 new Cure.ByHand(
                         "On " + host
                                 + ", set that data aside. This deletes nothing, so you can read those writes later.",
                         unit.stopCommand(),
-                        new HostFocus(
-                                        host,
-                                        unit.name(),
-                                        path,
-                                        unit.walDirectory().orElse(""))
-                                .moveAside("second")),
+                        SetAsideData.focusOn(host, unit, data).moveAside("second")),
                 new Cure.Command(
                         "Then give the host the cluster's data.",
                         isMember ? BotCommand.replace(host) : BotCommand.add(host, seen)));

@@ -16,16 +16,15 @@ import java.util.stream.Stream;
 
 /// A start fails over something that the host lacks: a file, a user, the program or its image.
 final class MissingFiles implements HostCause {
-    static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
-    static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
+    static final Pattern CLOSED = Pattern.compile("open " + LastStart.PATH + ": permission denied");
+    static final Pattern ABSENT = Pattern.compile("open " + LastStart.PATH + ": no such file or directory");
     static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
     private static final Pattern NO_PAIR = Pattern.compile(
             "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
                     + "|private key( type)? does not match)");
     private static final Pattern HALF_PAIR = Pattern.compile("KeyFile and CertFile must both be present");
     static final Pattern NO_USER = Pattern.compile("status=217/USER");
-    static final Pattern NO_PROGRAM =
-            Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
+    static final Pattern NO_PROGRAM = Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + LastStart.PATH + ":");
     static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
     private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
     private static final Pattern OTHER_CPU = Pattern.compile("[Ee]xec format error");

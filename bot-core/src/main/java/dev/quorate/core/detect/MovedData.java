@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /// The settings name another data directory than the one from which etcd last served, and the data was left behind.
 final class MovedData implements HostCause {
-    /// An examination lists a log's directory only if it is that former one.
-    private static final Pattern LEFT_BEHIND = Pattern.compile(StartErrors.PATH + "/member/wal");
+    /// The host lists the directory of a write-ahead log only if it is the former one.
+    private static final Pattern LEFT_BEHIND = Pattern.compile(LastStart.PATH + "/member/wal");
 
     private static final Code CODE = new Code(
             "data-dir-changed",
@@ -42,8 +42,7 @@ final class MovedData implements HostCause {
     }
 
     private static Optional<String> former(ExaminedHost host) {
-        return host.exam().stream()
-                .flatMap(exam -> exam.files().stream())
+        return host.files().stream()
                 .map(file -> LEFT_BEHIND.matcher(file.path()))
                 .filter(path -> path.matches())
                 .map(path -> path.group(1))

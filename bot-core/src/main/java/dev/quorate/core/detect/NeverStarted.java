@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -63,15 +62,7 @@ final class NeverStarted implements Detector {
                         && !member.started()
                         && seen.answeringAs(member.id()).isEmpty()
                         && !hasItsLog(member, seen)
-                        && !wasNotAdded(member, seen));
-    }
-
-    /// Whether it is unstarted only in the list of a cluster that is new. A restore that did not finish leaves such
-    /// members, and founders that began again with empty disks list the others so, whatever data those have.
-    static boolean wasNotAdded(Member member, ClusterState seen) {
-        return (member.voter() && seen.lineage().heldDown().contains(member.address()))
-                || (Lineage.isFounder(member.id(), seen)
-                        && (GoneHost.isAway(member.address(), seen) || SecondHistory.isFoundedAgain(seen)));
+                        && !SecondHistory.wasNotAdded(member, seen));
     }
 
     private static Finding withQuorum(Member member, ClusterHealth.Clear clear, ClusterState seen) {

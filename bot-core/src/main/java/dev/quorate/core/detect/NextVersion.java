@@ -107,7 +107,7 @@ record NextVersion(ClusterState seen, StartRequest start) {
     }
 
     /// A member holds the upgrade open while it runs the old version, and while it is seen not to run at all. A host
-    /// that is out of sight proves neither.
+    /// that cannot be reached proves neither.
     private boolean keepsClusterAt(Version old, Address host) {
         var pending = start.pending();
         var willRun = installed(host).filter(old::sameMinor).isPresent();

@@ -93,7 +93,7 @@ public final class Obstacles {
                         && List.of(ForeignData.FORKED, ForeignData.OF_REMOVED).contains(finding.code()));
     }
 
-    /// The bot's own trouble, which can make a healthy cluster look lost.
+    /// A fault of the bot itself, which can make a healthy cluster look lost.
     public static Optional<Finding> ofTheBot(ClusterState seen) {
         return Findings.in(seen).stream()
                 .filter(finding -> finding.layer() == Layer.BOT && finding.matters())

@@ -51,7 +51,7 @@ final class OwnRun implements Detector {
                 .underWay()
                 .map(run -> of(run).stream())
                 .orElseGet(() -> ExaminedHost.all(seen)
-                        .filter(host -> host.isMember() && StoppedUnit.isHeldByPlan(host))
+                        .filter(host -> host.isMember() && host.isHeldByPlan())
                         .map(OwnRun::left))
                 .toList();
     }

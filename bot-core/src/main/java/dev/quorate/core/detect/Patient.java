@@ -4,8 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Histogram;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
@@ -15,15 +17,15 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.settings.SettingNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// One endpoint, with all that a look knows of the member behind it.
+/// One endpoint, with all that an observation knows of the member behind it.
 record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
     /// A line of the log that is older tells nothing about now.
     static final Duration LATELY = Duration.ofMinutes(5);
@@ -33,6 +35,15 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
         return seen.endpoints().stream()
                 .map(view -> new Patient(seen, health, view))
                 .toList();
+    }
+
+    static Optional<Patient> at(Address host, ClusterState seen) {
+        return all(seen).stream().filter(member -> member.host().equals(host)).findFirst();
+    }
+
+    /// Returns `a, b and c`.
+    static String listHosts(List<Patient> members) {
+        return Amounts.list(members.stream().map(Patient::host).toList());
     }
 
     Address host() {
@@ -56,6 +67,33 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
 
     Optional<HostExam> exam() {
         return seen.exam().of(host());
+    }
+
+    Optional<HostExam.EtcdProcess> process() {
+        return exam().flatMap(HostExam::process);
+    }
+
+    boolean hasUnit(Predicate<HostView.UnitFacts> test) {
+        return unit().filter(test).isPresent();
+    }
+
+    /// What a TLS handshake at its client port has shown.
+    Optional<Contact.Tls> handshake() {
+        return vitals().clientPort() instanceof Contact.Tls tls ? Optional.of(tls) : Optional.empty();
+    }
+
+    Optional<EndpointView.Silent> silence() {
+        return view instanceof EndpointView.Silent silent ? Optional.of(silent) : Optional.empty();
+    }
+
+    /// Returns the durations that were measured between the two samples.
+    Optional<Histogram> recentTimes(Metric metric) {
+        return vitals().gained().map(gain -> gain.timesOf(metric));
+    }
+
+    /// Returns the durations that were measured since its start.
+    Optional<Histogram> allTimes(Metric metric) {
+        return vitals().latest().map(sample -> sample.timesOf(metric));
     }
 
     Optional<EndpointView.Status> status() {
@@ -94,9 +132,7 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
 
     /// Whether its process lives, though it may be too slow to answer.
     boolean runs() {
-        return answers()
-                || vitals().latest().isPresent()
-                || unit().filter(HostView.UnitFacts::running).isPresent();
+        return answers() || vitals().latest().isPresent() || hasUnit(HostView.UnitFacts::running);
     }
 
     boolean leads() {
@@ -148,14 +184,14 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
         return lines.isEmpty() ? List.of() : List.of(Clue.logged(lines.getLast()));
     }
 
-    /// The time of the look by the host's own clock, which dates its log and judges certificates.
+    /// The time of the observation by the host's own clock, which dates its log and judges certificates.
     Instant hostTime() {
         return seen.at().plus(seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO));
     }
 
     /// Names a setting, and where this member has its settings: `--quota-backend-bytes in /etc/...`.
     String setting(String flag) {
-        var variable = "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+        var variable = SettingNames.toVariable(flag);
         return unit().map(unit -> {
                     if (unit.configFile().isPresent()) {
                         return flag + " in " + unit.configFile().get().path();

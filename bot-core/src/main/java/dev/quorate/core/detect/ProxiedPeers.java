@@ -1,6 +1,5 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Container;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -30,8 +29,7 @@ final class ProxiedPeers implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         return host.unit()
-                .map(unit -> unit.container().map(Container::environment).orElse(unit.environment()))
-                .flatMap(variables -> variables.keySet().stream()
+                .flatMap(unit -> unit.startEnvironment().keySet().stream()
                         .filter(VARIABLE.asMatchPredicate())
                         .findFirst())
                 .flatMap(variable -> new StartErrors(host)

@@ -219,7 +219,7 @@ final class Quota implements Detector {
                                         + " revisions ago.")
                 .as(pressing ? Severity.WARNING : Severity.NOTE)
                 .shownBy(member.measured("etcd keeps " + Figures.count(kept) + " revisions of "
-                        + Figures.count(keys.get()) + (keys.get() == 1 ? " key." : " keys.")))
+                        + Figures.count(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
                 .curedBy(new Cure.ByHand(
                         kubernetes

@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class Refilling {
     private Refilling() {}
 
-    /// Returns whole sentences. The look must have an endpoint.
+    /// Returns whole sentences. The observation must have an endpoint.
     public static String advice(ClusterState seen) {
         var member = example(seen);
         if (MemberDatabase.servesKubernetes(seen).orElse(false)) {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
 import java.time.Instant;
 import java.util.List;
@@ -16,12 +17,10 @@ import java.util.Optional;
 final class SecondHistory {
     private SecondHistory() {}
 
-    /// Returns its hosts, if another host still has the first history. A move to new disks looks the same, so members
-    /// must also reject each other.
+    /// Returns its hosts, if another host still has the first history.
     static List<Address> hosts(ClusterState seen) {
         var voters = seen.voterHosts();
         return seen.snapshots().stream()
-                .filter(_ -> voters.stream().anyMatch(host -> Obstacles.isRejectedByPeer(host, seen)))
                 .filter(snapshot -> voters.stream().anyMatch(host -> hasDataFromBefore(snapshot, host, seen)))
                 .flatMap(snapshot -> foundersAfter(snapshot, seen).stream())
                 .findFirst()
@@ -38,7 +37,15 @@ final class SecondHistory {
                 .toList();
     }
 
-    static boolean isFoundedAgain(ClusterState seen) {
+    /// Whether it is unstarted only in the list of a cluster that is new. A restore that did not finish leaves such
+    /// members, and founders that began again with empty disks list the others so, whatever data those have.
+    static boolean wasNotAdded(Member member, ClusterState seen) {
+        return (member.voter() && seen.lineage().heldDown().contains(member.address()))
+                || (Lineage.isFounder(member.id(), seen)
+                        && (GoneHost.isAway(member.address(), seen) || isFoundedAgain(seen)));
+    }
+
+    private static boolean isFoundedAgain(ClusterState seen) {
         return seen.snapshots().stream()
                 .anyMatch(snapshot -> foundersAfter(snapshot, seen).isPresent());
     }

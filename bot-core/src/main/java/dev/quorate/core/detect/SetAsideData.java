@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// Data that a plan has set aside, and that has more than anything else from which the cluster could be rebuilt.
 ///
 /// Only the revision of such a directory is known, and a high revision may be of another history. So this offers only
-/// a recovery's backup of its survivor and the last data of a host, and neither if a restore has come since.
+/// a recovery's copy of its survivor and the last data of a host, and neither if a restore has come since.
 record SetAsideData(ClusterState seen) {
     private static final String OF_A_PLAN = "quorate-";
     private static final String BACKUP = "-copy";
@@ -36,6 +37,11 @@ record SetAsideData(ClusterState seen) {
                 .orElse(usual);
     }
 
+    /// Returns what has the commands that set a member's data aside, and that put it back.
+    static HostFocus focusOn(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
+        return new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse(""));
+    }
+
     /// The directories that could be offered.
     Stream<AsideCopy> candidates() {
         return seen.aside().stream().filter(this::isOfThisHistory);
@@ -54,8 +60,7 @@ record SetAsideData(ClusterState seen) {
     private List<Cure> recovering(AsideCopy aside, HostView.UnitFacts unit) {
         var host = aside.host();
         var data = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow();
-        var focus = new HostFocus(
-                host, unit.name(), data.path(), unit.walDirectory().orElse(""));
+        var focus = focusOn(host, unit, data);
         var lines = new ArrayList<>(List.of(unit.stopCommand()));
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));

@@ -16,7 +16,6 @@ import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The bot's own machine is short of CPU. That says nothing about the members.
 public final class SlowBot implements Detector {
@@ -61,7 +60,7 @@ public final class SlowBot implements Detector {
         return finding.code().equals(SLOW);
     }
 
-    /// Whether the bot was too slow for an endpoint or a host of this look.
+    /// Whether the bot was too slow for an endpoint or a host of this observation.
     public static boolean hidesAny(ClusterState seen) {
         return Patient.all(seen).stream().anyMatch(SlowBot::isUnknown)
                 || seen.hosts().stream()
@@ -90,18 +89,16 @@ public final class SlowBot implements Detector {
 
     /// If its host shows that etcd does not run, the member is down however slow the bot is.
     private static boolean isUnknown(Patient member) {
-        return member.isSilent(EndpointView.Silence.BOT_LATE)
-                && member.unit().filter(unit -> !unit.running()).isEmpty();
+        return member.isSilent(EndpointView.Silence.BOT_LATE) && !member.hasUnit(unit -> !unit.running());
     }
 
     private static Finding finding(Subject subject, List<Patient> unknown) {
-        var hosts = Amounts.list(unknown.stream().map(Patient::host).toList());
+        var hosts = Patient.listHosts(unknown);
         return TOO_SLOW.at(subject, "My own machine is too slow for me to tell whether etcd is up on " + hosts + ".")
                 .shownBy(unknown.stream()
                         .limit(1)
-                        .flatMap(member -> member.view() instanceof EndpointView.Silent silent
-                                ? Stream.of(Clue.read(silent.evidence().at(), silent.why() + "."))
-                                : Stream.empty())
+                        .flatMap(member -> member.silence().stream())
+                        .map(silent -> Clue.read(silent.evidence().at(), silent.why() + "."))
                         .toList())
                 .meaning("This is my own trouble. etcd may be well there, so stop and replace nothing.")
                 .curedBy(new Cure.ByHand(CURE));

@@ -114,13 +114,10 @@ final class SlowDisk implements Detector {
             return Optional.of(
                     lines.size() + " fsyncs took over 1 s in the last " + Patient.LATELY.toMinutes() + " minutes.");
         }
-        var stalledNow = member.vitals()
-                .gained()
-                .filter(gain -> gain.timesOf(Metric.WAL_FSYNC).slowerThan(STALL) > 0)
+        var stalledNow = member.recentTimes(Metric.WAL_FSYNC)
+                .filter(times -> times.slowerThan(STALL) > 0)
                 .isPresent();
-        return member.vitals()
-                .latest()
-                .map(sample -> sample.timesOf(Metric.WAL_FSYNC))
+        return member.allTimes(Metric.WAL_FSYNC)
                 .filter(all -> all.slowerThan(STALL) >= REPEATED
                         && (stalledNow || (!member.serves() && 100 * all.slowerThan(STALL) >= all.count())))
                 .map(all -> Figures.count(all.slowerThan(STALL)) + " of " + Figures.count(all.count())
@@ -129,10 +126,7 @@ final class SlowDisk implements Detector {
 
     private static Optional<String> slow(Patient member, Metric metric, String what) {
         var recent = recent(member, metric);
-        var times = recent.or(() -> member.vitals()
-                .latest()
-                .map(sample -> sample.timesOf(metric))
-                .filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
+        var times = recent.or(() -> member.allTimes(metric).filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
         if (times.isEmpty()) {
             return Optional.empty();
         }
@@ -159,9 +153,6 @@ final class SlowDisk implements Detector {
     }
 
     private static Optional<Histogram> recent(Patient member, Metric metric) {
-        return member.vitals()
-                .gained()
-                .map(gain -> gain.timesOf(metric))
-                .filter(times -> times.count() >= ENOUGH_SYNCS);
+        return member.recentTimes(metric).filter(times -> times.count() >= ENOUGH_SYNCS);
     }
 }

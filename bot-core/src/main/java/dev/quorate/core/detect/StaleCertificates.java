@@ -56,9 +56,7 @@ final class StaleCertificates implements Detector {
     static Optional<Finding> against(Address host, ClusterState seen) {
         var issuers = Patient.all(seen).stream()
                 .filter(member -> member.host().equals(host))
-                .flatMap(
-                        member -> Optional.ofNullable(UsedCertificate.of(member).get(Role.PEER)).stream())
-                .flatMap(peer -> peer.chain().stream())
+                .flatMap(member -> UsedCertificate.findChain(member, Role.PEER).stream())
                 .flatMap(chain -> chain.each().stream())
                 .map(CertificateChain::issuer)
                 .toList();
@@ -122,7 +120,7 @@ final class StaleCertificates implements Detector {
 
     /// Returns the authorities in this file that the running etcd does not have.
     static List<CertificateChain> unread(Patient member, UsedCertificate file) {
-        var started = member.exam().flatMap(HostExam::process).map(HostExam.EtcdProcess::started);
+        var started = member.process().map(HostExam.EtcdProcess::started);
         var named = member.vitals().clientPort() instanceof Contact.Tls tls
                         && (file.role() == Role.CLIENT_CA || hasOneAuthorityFile(member))
                 ? tls.authorities()
@@ -143,7 +141,7 @@ final class StaleCertificates implements Detector {
 
     private static Optional<String> leaf(Patient member) {
         return member.vitals().clientPort() instanceof Contact.Tls tls
-                ? Optional.ofNullable(UsedCertificate.of(member).get(Role.SERVER))
+                ? UsedCertificate.find(member, Role.SERVER)
                         .filter(file -> file.facts().until().isAfter(tls.shown().until())
                                 && file.chain()
                                         .filter(chain -> chain.subject()

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 
 /// Makes findings of the lines with which a start failed.
 record StartErrors(ExaminedHost host) {
-    static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
 
     /// `why` gives a clause. [FaultCheck] decides whether the line still holds.
     Optional<Finding> find(
@@ -18,19 +17,15 @@ record StartErrors(ExaminedHost host) {
             Code code,
             Function<LastStart.Match, String> why,
             Function<LastStart.Match, List<Cure>> cures) {
-        return host.lastStart()
-                .find(pattern)
-                .flatMap(line -> new FaultCheck(host)
-                        .confirm(
-                                line.line(),
-                                code.on(
-                                                host.address(),
-                                                "etcd does not start on " + host.address() + ": " + why.apply(line)
-                                                        + ".")
-                                        .shownBy(line.clue())
-                                        .meaning(HostCures.DATA_IS_FINE)
-                                        .curedBy(cures.apply(line)),
-                                "The last start of etcd on " + host.address() + " failed. The cause at that time was: "
-                                        + why.apply(line) + "."));
+        var at = host.address();
+        return host.lastStart().find(pattern).flatMap(line -> {
+            var cause = why.apply(line) + ".";
+            var finding = code.on(at, "etcd does not start on " + at + ": " + cause)
+                    .shownBy(line.clue())
+                    .meaning(HostCures.DATA_IS_FINE)
+                    .curedBy(cures.apply(line));
+            var past = "The last start of etcd on " + at + " failed. The cause at that time was: " + cause;
+            return new FaultCheck(host).confirm(line.line(), finding, past);
+        });
     }
 }

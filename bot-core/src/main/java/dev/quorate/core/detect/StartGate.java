@@ -36,9 +36,7 @@ public final class StartGate {
     }
 
     static StartVerdict apartFromData(StartRequest start, ClusterState seen) {
-        return ExaminedHost.all(seen)
-                .filter(host -> host.address().equals(start.host()))
-                .findFirst()
+        return ExaminedHost.at(start.host(), seen)
                 .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> on(start, host, unit)))
                 .orElseGet(() -> new StartVerdict.Unknown(
                         "I cannot read the settings of etcd on " + start.host() + ".", Remedy.diagnose(start.host())));

@@ -40,6 +40,8 @@ final class StartTimeout implements HostCause {
                 .map(end ->
                         end.group(1).equals("timeout") && ends.find(TIMED_OUT).isPresent())
                 .orElse(ends.find(TIMED_OUT).isPresent());
+        var past = "systemd ended etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + seconds
+                + " s now.";
         return host.unit()
                 .filter(unit -> !unit.activeState().equals("active")
                         && host.lastStart().find(REFUSED).isEmpty())
@@ -54,12 +56,7 @@ final class StartTimeout implements HostCause {
                         .curedBy(new HostCures(host)
                                 .override(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
                 .flatMap(finding -> ends.find(TIMED_OUT)
-                        .map(line -> new FaultCheck(host)
-                                .confirm(
-                                        line.line(),
-                                        finding,
-                                        "systemd ended etcd on " + host.address()
-                                                + " before it had come up. TimeoutStartSec is " + seconds + " s now."))
+                        .map(line -> new FaultCheck(host).confirm(line.line(), finding, past))
                         .orElse(Optional.of(finding)));
     }
 

@@ -59,9 +59,7 @@ final class StarvedCpu implements Detector {
     private static Finding finding(Patient member) {
         var host = member.host();
         var throttling = throttling(member);
-        var diskIsQuick = member.vitals()
-                .gained()
-                .map(gain -> gain.timesOf(Metric.WAL_FSYNC))
+        var diskIsQuick = member.recentTimes(Metric.WAL_FSYNC)
                 .filter(times -> times.count() > 0 && times.slowerThan(Duration.ofMillis(128)) == 0)
                 .isPresent();
         var summary = throttling.isPresent()
@@ -111,10 +109,7 @@ final class StarvedCpu implements Detector {
 
     private static Optional<HostExam.Throttling> throttling(Patient member) {
         var suffers = !member.serves() || lateBeats(member).isPresent();
-        return member.seen()
-                .exam()
-                .of(member.host())
-                .flatMap(HostExam::process)
+        return member.process()
                 .flatMap(HostExam.EtcdProcess::throttling)
                 .filter(limit -> limit.periods() >= ENOUGH_PERIODS
                         && (suffers ? 4 : 2) * limit.throttledPeriods() >= limit.periods());

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -52,17 +53,12 @@ final class StoppedUnit implements HostCause {
         return List.of(BY_PERSON, MASKED, START_LIMIT, NOT_RESTARTED);
     }
 
-    /// Whether a run of the bot keeps etcd down here. Then the run says how to go on.
-    static boolean isHeldByPlan(ExaminedHost host) {
-        return host.unit().filter(unit -> unit.masked() && Mask.isOurs(unit)).isPresent();
-    }
-
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         return host.unit()
                 .filter(unit -> (unit.stopped() || (unit.crashLoops() && new FaultCheck(host).isMended()))
                         && host.isMember()
-                        && !isHeldByPlan(host))
+                        && !host.isHeldByPlan())
                 .flatMap(unit -> unit.masked() ? Optional.of(masked(host, unit)) : startable(host, unit));
     }
 
@@ -94,7 +90,7 @@ final class StoppedUnit implements HostCause {
         var intact = "Its data is there, so it needs no replacement.";
         var cures = new HostCures(host);
         var start = cures.start("Start etcd with the data that it has.");
-        return switch (host.startVerdict()) {
+        return switch (StartGate.forecast(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
             case StartVerdict.Safe _, StartVerdict.Unknown _ ->
                 finding.meaning(intact).curedBy(start);
             case StartVerdict.Final last ->
@@ -145,9 +141,6 @@ final class StoppedUnit implements HostCause {
 
     /// Of a pod, these are the lines about kubelet.
     private static List<Clue> stop(ExaminedHost host) {
-        var log = host.seen().exam().log(host.address());
-        return host.unit().filter(UnitFacts::isPod).isPresent()
-                ? new LastStart(log).clues(STOPPED)
-                : host.lastStart().clues(STOPPED);
+        return (host.hasUnit(UnitFacts::isPod) ? new LastStart(host.log()) : host.lastStart()).clues(STOPPED);
     }
 }

@@ -29,13 +29,10 @@ final class TerminatedPod implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        var isRestarted = host.unit()
-                .filter(unit -> unit.isPod() && unit.crashLoops() && !unit.masked())
-                .isPresent();
-        var couldServe = host.quorum().isPresent() || host.seen().endpoints().size() == 1;
+        var isRestarted = host.hasUnit(unit -> unit.isPod() && unit.crashLoops() && !unit.masked());
         return host.lastStart()
                 .find(SIGNAL)
-                .filter(_ -> isRestarted && couldServe)
+                .filter(_ -> isRestarted && host.couldServe())
                 .map(line -> CODE.on(
                                 host.address(),
                                 "etcd on " + host.address() + " did not crash: it was told to shut down.")

@@ -1,6 +1,5 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.finding.Code;
@@ -33,7 +32,7 @@ final class UncheckedHost implements Detector {
                 .flatMap(host -> host instanceof HostView.Unreached gone
                                 && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
                                 && gone.obstacle() != HostView.Obstacle.JUMP_HOST
-                                && answers(seen, gone.address())
+                                && GoneHost.isAnswering(gone.address(), seen)
                         ? Stream.of(UNCHECKED
                                 .on(
                                         gone.address(),
@@ -41,10 +40,5 @@ final class UncheckedHost implements Detector {
                                 .curedBy(new Cure.ByHand(gone.instead())))
                         : Stream.empty())
                 .toList();
-    }
-
-    private static boolean answers(ClusterState seen, Address host) {
-        return seen.answered().stream()
-                .anyMatch(view -> view.endpoint().address().equals(host));
     }
 }

@@ -55,15 +55,14 @@ record Unexplained(ClusterState seen, List<Finding> found) {
             case ClusterHealth.NoQuorum _ ->
                 isExplained(finding -> finding.subject() instanceof Subject.Bot)
                         ? List.of()
-                        : seen.endpoints().stream()
-                                .flatMap(view -> view instanceof EndpointView.Silent silent
-                                                && !isExplained(finding -> finding.isOn(
-                                                        view.endpoint().address()))
-                                        ? Stream.of(down(
-                                                view.endpoint().address(),
-                                                view.endpoint().brief(),
-                                                silent.why()))
-                                        : Stream.empty())
+                        : Patient.all(seen).stream()
+                                .flatMap(member -> member.silence().stream())
+                                .filter(silent -> !isExplained(finding ->
+                                        finding.isOn(silent.endpoint().address())))
+                                .map(silent -> down(
+                                        silent.endpoint().address(),
+                                        silent.endpoint().brief(),
+                                        silent.why()))
                                 .toList();
             case ClusterHealth.Blind(var reasons) ->
                 isExplained(finding -> finding.layer() == Layer.BOT || finding.layer() == Layer.CLUSTER)
@@ -99,9 +98,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                             "journalctl -u 'etcd*' -n 100"));
         }
         var unit = seen.unit(host).orElseThrow();
-        var member = Patient.all(seen).stream()
-                .filter(one -> one.host().equals(host))
-                .findFirst();
+        var member = Patient.at(host, seen);
         var stuck = member.flatMap(Unexplained::stuck);
         if (stuck.isPresent()) {
             return DOWN.on(host, name + " hears the leader, but takes no writes from it.")
@@ -141,10 +138,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
 
     /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.
     private List<Clue> quoted(Patient member) {
-        var check = ExaminedHost.all(seen)
-                .filter(host -> host.address().equals(member.host()))
-                .findFirst()
-                .map(FaultCheck::new);
+        var check = ExaminedHost.at(member.host(), seen).map(FaultCheck::new);
         var log = seen.exam().log(member.host()).stream()
                 .filter(line -> check.filter(now -> now.of(line) == FaultCheck.State.MENDED)
                         .isEmpty())

@@ -41,11 +41,7 @@ final class UnfitVersion implements HostCause {
     public Optional<Finding> on(ExaminedHost host) {
         var errors = new StartErrors(host);
         var cures = new HostCures(host);
-        var installed = host.view()
-                .facts()
-                .etcdVersion()
-                .map(version -> "etcd " + version)
-                .orElse("the installed etcd");
+        var installed = host.etcdVersion().map(version -> "etcd " + version).orElse("the installed etcd");
         var needed = host.seen().answered().stream()
                 .map(view -> view.status().version())
                 .max(Version::compareTo)

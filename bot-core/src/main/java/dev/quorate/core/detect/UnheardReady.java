@@ -91,10 +91,10 @@ final class UnheardReady implements HostCause {
     }
 
     private static Optional<Finding> pending(ExaminedHost host) {
-        var now = host.seen().at().plus(host.view().facts().skew());
+
         return host.unit()
                 .filter(unit -> !unit.isPod() && unit.subState().equals("start"))
-                .flatMap(unit -> readyBefore(host, now)
+                .flatMap(unit -> readyBefore(host, host.hostTime())
                         .map(ready -> PENDING.on(
                                         host.address(),
                                         "etcd serves on " + host.address()
@@ -116,7 +116,7 @@ final class UnheardReady implements HostCause {
     }
 
     private static Optional<LogLine> readyBefore(ExaminedHost host, Instant time) {
-        return new LastStart(host.seen().exam().log(host.address()))
+        return new LastStart(host.log())
                 .find(LastStart.READY)
                 .map(LastStart.Match::line)
                 .filter(ready -> ready.at().plus(HEARD).isBefore(time));

@@ -46,7 +46,7 @@ final class UnreachableHost implements Detector {
                 .filter(host -> host.obstacle() == HostView.Obstacle.UNREACHABLE
                         || host.obstacle() == HostView.Obstacle.TIMEOUT)
                 .filter(host -> isMember(host.address(), seen))
-                .flatMap(host -> silence(host.address(), seen).map(silent -> finding(host, silent, seen)).stream())
+                .flatMap(host -> silence(host, seen).map(silent -> finding(host, silent, seen)).stream())
                 .toList();
     }
 
@@ -56,15 +56,15 @@ final class UnreachableHost implements Detector {
     }
 
     /// Who objects to a certificate or a password is there. Who is behind a closed tunnel was not asked.
-    private static Optional<EndpointView.Silent> silence(Address host, ClusterState seen) {
-        return seen.endpoints().stream()
-                .filter(view -> view.endpoint().address().equals(host))
-                .filter(EndpointView.Silent.class::isInstance)
-                .map(EndpointView.Silent.class::cast)
+    private static Optional<EndpointView.Silent> silence(HostView.Unreached host, ClusterState seen) {
+        return Patient.all(seen).stream()
+                .filter(member -> member.host().equals(host.address()))
+                .flatMap(member -> member.silence().stream())
                 .filter(silent -> silent.kind() != EndpointView.Silence.TLS
                         && silent.kind() != EndpointView.Silence.TUNNEL
                         && silent.kind() != EndpointView.Silence.DENIED
-                        && (silent.kind() != EndpointView.Silence.BOT_LATE || hasNoRoute(host, seen)))
+                        && (silent.kind() != EndpointView.Silence.BOT_LATE
+                                || host.obstacle() == HostView.Obstacle.UNREACHABLE))
                 .findFirst();
     }
 
@@ -92,10 +92,5 @@ final class UnreachableHost implements Detector {
                 .filter(clue -> clue.at().isAfter(seen.at().minus(RECENT)))
                 .limit(1)
                 .toList();
-    }
-
-    private static boolean hasNoRoute(Address host, ClusterState seen) {
-        return seen.host(host).orElse(null) instanceof HostView.Unreached gone
-                && gone.obstacle() == HostView.Obstacle.UNREACHABLE;
     }
 }

@@ -39,9 +39,8 @@ final class UnreadAuthority implements Detector {
     public List<Finding> in(ClusterState seen) {
         return Patient.all(seen).stream()
                 .filter(member -> !member.serves())
-                .flatMap(
-                        member -> Optional.ofNullable(UsedCertificate.of(member).get(Role.PEER)).stream()
-                                .flatMap(peer -> finding(member, peer).stream()))
+                .flatMap(member -> UsedCertificate.find(member, Role.PEER).stream()
+                        .flatMap(peer -> finding(member, peer).stream()))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.quorate.core.detect;
 
-import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.finding.Code;
@@ -39,8 +38,8 @@ final class UnreadMetrics implements Detector {
         var first = unread.getFirst();
         var local = first.unit()
                 .flatMap(unit -> MetricsUrls.of(unit).urls().stream().findFirst());
-        return List.of(UNREAD.inCluster("I could not check the load of "
-                        + Amounts.list(unread.stream().map(Patient::host).toList()) + ": I get no metrics there.")
+        return List.of(UNREAD.inCluster(
+                        "I could not check the load of " + Patient.listHosts(unread) + ": I get no metrics there.")
                 .meaning("I may miss a slow disk or network, and do not know the quota.")
                 .curedBy(local.map(url ->
                                 new Cure.ByHand("Read them on " + first.host() + ".", "curl -s " + url + "/metrics"))

@@ -38,41 +38,31 @@ final class UnresolvedName implements HostCause {
     /// The name of a host that is gone may be gone too. That explains nothing about a member that has started.
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        var since = host.seen().at().plus(host.view().facts().skew()).minus(RECENT);
-        var isRunning = host.unit().filter(HostView.UnitFacts::running).isPresent();
-        var lines = (isRunning
-                        ? host.seen().exam().log(host.address())
-                        : host.lastStart().lines())
+        var since = host.hostTime().minus(RECENT);
+        var isRunning = host.hasUnit(HostView.UnitFacts::running);
+        var lines = (isRunning ? host.log() : host.lastStart().lines())
                 .stream()
                         .filter(line -> line.source() == LogLine.Source.ETCD
                                 && (!isRunning || line.at().isAfter(since)))
                         .filter(line -> AT_START.matcher(line.text()).find()
                                 || (isRunning && namesLivingHost(line, host.seen())))
                         .toList();
-        return new LastStart(lines)
-                .find(LOOKUP)
-                .flatMap(line -> new FaultCheck(host)
-                        .confirm(
-                                line.line(),
-                                UNRESOLVED
-                                        .on(
-                                                host.address(),
-                                                "etcd on " + host.address() + " cannot resolve the name "
-                                                        + line.group(1) + ".")
-                                        .shownBy(line.clue())
-                                        .meaning(HostCures.DATA_IS_FINE)
-                                        .curedBy(new Cure.ByHand(
-                                                "On " + host.address()
-                                                        + ", repair DNS or put that name into /etc/hosts, until this"
-                                                        + " prints its address.",
-                                                "getent hosts -- " + line.group(1)))
-                                        .curedBy(
-                                                isRunning || !host.hasLog()
-                                                        ? List.of()
-                                                        : List.of(new HostCures(host)
-                                                                .start("Then start etcd, if it does not come"
-                                                                        + " back by itself."))),
-                                "etcd on " + host.address() + " could not resolve the name " + line.group(1) + "."));
+        var at = host.address();
+        var start = new HostCures(host).start("Then start etcd, if it does not come back by itself.");
+        return new LastStart(lines).find(LOOKUP).flatMap(line -> {
+            var name = line.group(1);
+            var finding = UNRESOLVED
+                    .on(at, "etcd on " + at + " cannot resolve the name " + name + ".")
+                    .shownBy(line.clue())
+                    .meaning(HostCures.DATA_IS_FINE)
+                    .curedBy(new Cure.ByHand(
+                            "On " + at
+                                    + ", repair DNS or put that name into /etc/hosts, until this prints its address.",
+                            "getent hosts -- " + name))
+                    .curedBy(isRunning || !host.hasLog() ? List.of() : List.of(start));
+            return new FaultCheck(host)
+                    .confirm(line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
+        });
     }
 
     private static boolean namesLivingHost(LogLine line, ClusterState seen) {

@@ -17,6 +17,10 @@ final class UnwritableDisk implements HostCause {
     private static final Pattern REFUSED = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
     private static final Pattern FAILED = Pattern.compile("input/output error|structure needs cleaning");
     private static final Pattern OF_KERNEL = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
+    private static final String CHECK_DISK =
+            "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
+                    + " unmounted";
+
     private static final Code READ_ONLY = new Code(
             "disk-read-only",
             Layer.HOST,
@@ -39,8 +43,7 @@ final class UnwritableDisk implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        return host.exam().stream()
-                .flatMap(exam -> exam.disks().stream())
+        return host.disks().stream()
                 .filter(HostExam.FileSystem::readOnly)
                 .findFirst()
                 .map(disk -> readOnly(host, disk))
@@ -62,55 +65,43 @@ final class UnwritableDisk implements HostCause {
                                 ? cures.repair(
                                         "make the disk writable again, unless dmesg shows disk errors",
                                         "mount -o remount,rw " + Figures.shell(disk.mountPoint()))
-                                : cures.repair(check(), "dmesg --level=err,crit"));
+                                : cures.repair(CHECK_DISK, "dmesg --level=err,crit"));
     }
 
     private static Optional<Finding> failing(ExaminedHost host) {
-        return host.lastStart()
-                .find(FAILED)
-                .flatMap(line -> new FaultCheck(host)
-                        .confirm(
-                                line.line(),
-                                FAILING.on(
-                                                host.address(),
-                                                "etcd is down on " + host.address() + " because its disk fails.")
-                                        .shownBy(line.clue())
-                                        .shownBy(kernel(host))
-                                        .meaning("Its data may be damaged. A new member on that disk would be at the"
-                                                + " same risk.")
-                                        .curedBy(new HostCures(host).repair(check(), "dmesg --level=err,crit")),
-                                "etcd on " + host.address() + " exited because its disk failed."));
+        var at = host.address();
+        return host.lastStart().find(FAILED).flatMap(line -> {
+            var finding = FAILING.on(at, "etcd is down on " + at + " because its disk fails.")
+                    .shownBy(line.clue())
+                    .shownBy(kernel(host))
+                    .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
+                    .curedBy(new HostCures(host).repair(CHECK_DISK, "dmesg --level=err,crit"));
+            return new FaultCheck(host)
+                    .confirm(line.line(), finding, "etcd on " + at + " exited because its disk failed.");
+        });
     }
 
     /// The host may write there and etcd may not, so its own view of the file system differs. A unit that has failed
     /// may only have met a disk that is writable again.
     private static Optional<Finding> sandboxed(ExaminedHost host) {
+        var etcd = "etcd on " + host.address();
         return host.lastStart()
                 .find(REFUSED)
-                .filter(_ -> host.unit().filter(UnitFacts::stopped).isEmpty())
-                .flatMap(line -> new FaultCheck(host)
-                        .confirm(
-                                line.line(),
-                                READ_ONLY
-                                        .on(
-                                                host.address(),
-                                                "etcd on " + host.address() + " sees " + line.group(1)
-                                                        + " as read-only.")
-                                        .shownBy(line.clue())
-                                        .meaning(HostCures.DATA_IS_FINE)
-                                        .curedBy(new HostCures(host)
-                                                .edit("correct ProtectSystem=, ReadWritePaths= or the"
-                                                        + " container's mount")),
-                                "etcd on " + host.address() + " saw " + line.group(1) + " as read-only."));
-    }
-
-    private static String check() {
-        return "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
-                + " unmounted";
+                .filter(_ -> !host.hasUnit(UnitFacts::stopped))
+                .flatMap(line -> {
+                    var finding = READ_ONLY
+                            .on(host.address(), etcd + " sees " + line.group(1) + " as read-only.")
+                            .shownBy(line.clue())
+                            .meaning(HostCures.DATA_IS_FINE)
+                            .curedBy(new HostCures(host)
+                                    .edit("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
+                    return new FaultCheck(host)
+                            .confirm(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
+                });
     }
 
     private static List<Clue> kernel(ExaminedHost host) {
-        return new LastStart(host.seen().exam().log(host.address()).stream()
+        return new LastStart(host.log().stream()
                         .filter(line -> line.source() == Source.KERNEL)
                         .toList())
                 .clues(OF_KERNEL);

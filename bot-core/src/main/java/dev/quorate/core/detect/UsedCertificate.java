@@ -32,9 +32,7 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
                 .facts(member.host())
                 .flatMap(facts -> facts.symptoms().certificate())
                 .ifPresent(file -> found.put(Role.PEER, new UsedCertificate(Role.PEER, file.path(), true, file)));
-        member.seen()
-                .exam()
-                .of(member.host())
+        member.exam()
                 .ifPresent(exam -> exam.certificates()
                         .forEach((role, file) -> found.put(role, new UsedCertificate(role, file.path(), true, file))));
         if (found.isEmpty()) {
@@ -44,12 +42,20 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
             found.keySet().removeAll(Set.of(Role.PEER, Role.PEER_CA));
         }
         if (member.view().endpoint().scheme().equals("http")
-                && !(member.vitals().clientPort() instanceof Contact.Tls)) {
+                && member.handshake().isEmpty()) {
             found.keySet().retainAll(Set.of(Role.PEER, Role.PEER_CA));
         }
         narrow(found, Role.CLIENT_CA, Role.SERVER);
         narrow(found, Role.PEER_CA, Role.PEER);
         return found;
+    }
+
+    static Optional<UsedCertificate> find(Patient member, Role role) {
+        return Optional.ofNullable(of(member).get(role));
+    }
+
+    static Optional<CertificateChain> findChain(Patient member, Role role) {
+        return find(member, role).flatMap(UsedCertificate::chain);
     }
 
     /// While an authority is exchanged, its file holds the old and the new one. The dates that count are those of the

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The answer of last resort: how a member differs from its own past, and from the members that work.
+/// Where no cause is known, says how a member differs from its own past, and from the members that work.
 record WhatChanged(Patient member) {
     /// How far back a change counts if the log does not tell when etcd was last ready.
     private static final Duration WITHOUT_LOG = Duration.ofDays(7);
@@ -38,9 +38,7 @@ record WhatChanged(Patient member) {
             return finding;
         }
         return FatalLine.in(host.lastStart().lines())
-                .flatMap(fatal -> Patient.all(host.seen()).stream()
-                        .filter(member -> member.host().equals(host.address()))
-                        .findFirst()
+                .flatMap(fatal -> Patient.at(host.address(), host.seen())
                         .flatMap(member -> new WhatChanged(member).after(fatal, finding.keeping(_ -> false))))
                 .map(checked -> checked.curedBy(finding.cures()))
                 .orElse(finding);

@@ -52,7 +52,7 @@ final class WipedData implements HostCause {
     public Optional<Finding> on(ExaminedHost host) {
         if (!host.isMember()
                 || host.member()
-                        .filter(member -> !member.started() && !NeverStarted.wasNotAdded(member, host.seen()))
+                        .filter(member -> !member.started() && !SecondHistory.wasNotAdded(member, host.seen()))
                         .isPresent()) {
             return Optional.empty();
         }
@@ -67,14 +67,9 @@ final class WipedData implements HostCause {
 
     /// A log whose first bytes are damaged tells no identity either, but its files are there.
     private static Optional<Finding> empty(ExaminedHost host) {
-        var hasLogFiles = host.exam().stream()
-                .flatMap(exam -> exam.files().stream())
-                .anyMatch(file -> file.path().endsWith(".wal"));
+        var hasLogFiles = host.files().stream().anyMatch(file -> file.path().endsWith(".wal"));
         return host.data()
-                .filter(data -> !data.tellsWhoItIs()
-                        && !hasLogFiles
-                        && !StoppedUnit.isHeldByPlan(host)
-                        && !mayUseOtherFiles(host))
+                .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !host.isHeldByPlan() && !mayUseOtherFiles(host))
                 .map(data -> WIPED.on(
                                 host.address(), "etcd is down on " + host.address() + " because its data is gone.")
                         .shownBy(host.read(data.path()
@@ -86,13 +81,11 @@ final class WipedData implements HostCause {
     }
 
     /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
-    /// if
-    /// the files were deleted: stopping it would lose them.
+    /// if the files were deleted: stopping it would lose them.
     private static boolean mayUseOtherFiles(ExaminedHost host) {
         return host.symptoms().scriptFlags().stream().anyMatch(ELSEWHERE.asPredicate())
                 || host.endpoints().anyMatch(EndpointView.Answered.class::isInstance)
-                || (host.unit().filter(UnitFacts::running).isPresent()
-                        && host.lastStart().lines().isEmpty());
+                || (host.hasUnit(UnitFacts::running) && host.lastStart().lines().isEmpty());
     }
 
     private static Optional<Finding> forgotten(ExaminedHost host) {

@@ -96,9 +96,7 @@ final class WrongClientUrl implements Detector {
     private static List<Cure> cures(List<Advertiser> wrong, List<Advertiser> all) {
         var cures = new ArrayList<Cure>();
         wrong.stream().filter(one -> !one.isCorrected(all)).forEach(one -> cures.add(one.edit()));
-        if (wrong.stream()
-                .allMatch(one ->
-                        one.patient().unit().filter(HostView.UnitFacts::isPod).isPresent())) {
+        if (wrong.stream().allMatch(one -> one.patient().hasUnit(HostView.UnitFacts::isPod))) {
             cures.add(new Cure.ByHand("Change one host at a time, because kubelet restarts etcd at once."));
         } else {
             cures.add(new Cure.Command(
@@ -184,8 +182,8 @@ final class WrongClientUrl implements Detector {
                             && listeners.stream().noneMatch(one -> one.port() == url.port()));
         }
 
-        /// An etcd that listens only on loopback is meant for local clients and tunnels. A look at the endpoints alone
-        /// cannot tell, so it goes by the other members.
+        /// An etcd that listens only on loopback is meant for local clients and tunnels. The endpoints alone do not
+        /// show that, so without a login the other members decide.
         private boolean isForOtherHosts() {
             if (others().allMatch(other -> other.address().isLocal() || other.hasPeerUrlAt(member.address()))) {
                 return false;
@@ -242,7 +240,7 @@ final class WrongClientUrl implements Detector {
                     reload.stream().toList());
         }
 
-        /// The configured endpoint. A look knows it by the host of the member's peer URL.
+        /// The configured endpoint. An observation knows it by the host of the member's peer URL.
         private Url dialed() {
             return Url.parse(patient.view().evidence().source())
                     .orElse(patient.view().endpoint());

@@ -1,4 +1,5 @@
-/// Finds causes in one look. Each detector is a pure function in a file of its own, and [Detectors] lists them.
+/// Finds causes in one observation. Each detector is a pure function in the package of its subject. [Detectors] lists
+/// them, and [Findings] weighs their results against each other.
 @NullMarked
 package dev.quorate.core.detect;
 

@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Vitals;
@@ -80,8 +81,8 @@ record CertificateList() implements Question {
         }
         var expired = all.stream().filter(one -> one.daysLeft(seen.at()) < 0).count();
         if (expired > 0) {
-            return (expired == 1 ? "A certificate of " : expired + " certificates of ") + seen.name()
-                    + (expired == 1 ? " has" : " have") + " expired.";
+            return Amounts.plural(expired, "A certificate of ", expired + " certificates of ") + seen.name()
+                    + Amounts.plural(expired, " has", " have") + " expired.";
         }
         return "The first certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
                 + left(all.getFirst(), seen.at()) + ".";

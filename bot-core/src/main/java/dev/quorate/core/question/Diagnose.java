@@ -35,7 +35,7 @@ public record Diagnose() implements Question {
     private static final Duration LATELY = Duration.ofMinutes(30);
     private static final int MOST_EVENTS = 6;
 
-    /// The answer for those findings of a look that are `shown`, with nothing to follow.
+    /// The answer for those findings of an observation that are `shown`, with nothing to follow.
     public static Report of(ClusterState seen, List<Finding> all, Advice shown) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         rows.addAll(explained(shown, seen));
@@ -108,7 +108,7 @@ public record Diagnose() implements Question {
         return Optional.of(of(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
     }
 
-    /// Whether the first look leaves the question open, and there is somebody to measure.
+    /// Whether the first observation leaves the question open, and there is somebody to measure.
     private static boolean isOpen(ClusterState seen, List<Finding> findings) {
         return !seen.answered().isEmpty()
                 && findings.stream()

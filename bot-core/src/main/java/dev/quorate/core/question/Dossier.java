@@ -11,7 +11,7 @@ import dev.quorate.core.finding.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-/// Everything that a look saw, as one file for a colleague or a bug report. Settings are listed by name, never
+/// All of one observation, as one file for a colleague or a bug report. Settings are listed by name, never
 /// copied wholesale, because a unit's environment may hold secrets that the bot does not know.
 
 record Dossier(ClusterState seen, List<Finding> findings) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
@@ -77,9 +78,9 @@ record MemberLog() implements Question {
     private static Report of(Address host, List<LogLine> log) {
         var errors = log.stream().filter(LogLine::isTrouble).toList();
         var rows = new ArrayList<Row>();
-        rows.add(Row.headline(
-                "Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last " + log.size()
-                        + " lines " + (errors.size() == 1 ? "is an error or a warning." : "are errors or warnings.")));
+        rows.add(Row.headline("Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last "
+                + log.size() + " lines "
+                + Amounts.plural(errors.size(), "is an error or a warning.", "are errors or warnings.")));
         var fatal = FatalLine.in(log);
         var left = ERROR_CHARACTERS;
         if (fatal.isPresent()) {

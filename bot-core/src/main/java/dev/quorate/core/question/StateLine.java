@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -35,7 +36,7 @@ public final class StateLine {
         };
     }
 
-    /// Whether a look without a quorum says nothing about the cluster, since the fault may be the bot's.
+    /// Whether an observation without a quorum says nothing about the cluster, since the fault may be the bot's.
     public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
         return (isOwnTrouble(findings) && !isMajorityRefusing(seen))
                 || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
@@ -57,7 +58,7 @@ public final class StateLine {
                 && seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
     }
 
-    /// A run of the bot's own really stops members, while its other troubles only hide them.
+    /// A run of the bot's own really stops members, while its other faults only hide them.
     private static boolean isOwnTrouble(List<Finding> findings) {
         return findings.stream()
                 .anyMatch(finding -> finding.layer() == Layer.BOT && finding.matters() && !Findings.isOwnRun(finding));
@@ -66,7 +67,7 @@ public final class StateLine {
     private static String of(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
         var quorum = clear.quorum();
         var count = quorum.healthy() == quorum.voters()
-                ? quorum.voters() + (quorum.voters() == 1 ? " voter, " : " voters, ") + quorum.healthy() + " healthy."
+                ? Amounts.count(quorum.voters(), "voter") + ", " + quorum.healthy() + " healthy."
                 : quorum.healthy() + " of " + quorum.voters() + " members are up.";
         var reserve = quorum.failureTolerance() > 0
                 ? " It can lose " + quorum.failureTolerance() + "."

@@ -1,4 +1,4 @@
-/// The questions that are answered from one look at a cluster. [Questions] lists them.
+/// The questions that are answered from one observation of a cluster. [Questions] lists them.
 @NullMarked
 package dev.quorate.core.question;
 

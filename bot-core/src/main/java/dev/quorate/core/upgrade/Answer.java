@@ -13,7 +13,7 @@ public sealed interface Answer {
 
     /// - `found`: why it is expected to work, one clause
     /// - `next`: how to go on, whole sentences
-    /// - `unseen`: what was not looked at, whole sentences
+    /// - `unseen`: what was not checked, whole sentences
     record Ready(String found, List<String> next, List<String> unseen) implements Answer {
         public Ready {
             next = List.copyOf(next);

@@ -3,21 +3,22 @@ package dev.quorate.core.upgrade;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds etcd settings that the new version has dropped, on the hosts that the bot can look at.
+/// Finds settings that the new version has dropped, on the hosts that the bot can reach. It reads the flags as the
+/// start gate does, and adds the variables and keys that the new version would silently ignore.
 record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
-    private static final String VARIABLE = "ETCD_";
 
     List<String> steps() {
         var steps = new ArrayList<String>();
@@ -25,7 +26,7 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
             unit(member).ifPresent(unit -> {
                 var renamed = RenamedFlag.ALL.stream()
                         .filter(flag -> isDropped(flag.name())
-                                && !written(unit, flag.name()::equals).isEmpty())
+                                && !findSettings(unit, flag.name()::equals).isEmpty())
                         .map(flag -> flag.replacementIn(unit))
                         .toList();
                 if (!renamed.isEmpty()) {
@@ -33,7 +34,7 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                             + ". Then restart it: " + to.line()
                             + " exits at the old flag, and ignores the old variable.");
                 }
-                var written = written(
+                var written = findSettings(
                         unit, name -> isDropped(name) && RenamedFlag.of(name).isEmpty());
                 if (!written.isEmpty()) {
                     steps.add("Take " + String.join(", ", written) + " out of the settings of etcd on " + member.where()
@@ -86,34 +87,25 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                 .findFirst();
     }
 
-    private List<String> written(HostView.UnitFacts unit, Predicate<String> isMeant) {
-        var flags = unit.expanded(unit.arguments()).stream()
-                .filter(word -> word.startsWith("-"))
-                .map(word -> word.replaceFirst("^--?", "").replaceFirst("=.*$", ""))
-                .filter(isMeant)
-                .map(name -> "--" + name);
-        var variables = unit.environment().keySet().stream()
-                .filter(name -> name.startsWith(VARIABLE))
-                .filter(name -> isMeant.test(setting(name)));
+    private static List<String> findSettings(HostView.UnitFacts unit, Predicate<String> isMeant) {
+        var flags = EtcdCommand.flags(unit).stream().filter(isMeant).map("--"::concat);
+        var variables = unit.startEnvironment().keySet().stream()
+                .filter(name -> SettingNames.isVariable(name) && isMeant.test(SettingNames.toFlag(name)));
         var lines = unit.configFile().stream()
                 .flatMap(file -> file.settings().keySet().stream()
                         .filter(isMeant)
                         .map(name -> name + " (in " + file.path() + ")"));
-        return Stream.of(flags, variables, lines).flatMap(all -> all).distinct().collect(Collectors.toList());
+        return Stream.of(flags, variables, lines).flatMap(all -> all).toList();
     }
 
     private boolean isDropped(String name) {
         return dropped().filter(flags -> flags.has(name)).isPresent();
     }
 
-    private static String setting(String variable) {
-        return variable.substring(VARIABLE.length()).toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     private boolean writesV2(HostView.UnitFacts unit) {
         return isDropped("enable-v2")
                 && unit.setting("ETCD_ENABLE_V2")
-                        .filter(value -> !value.equals("false"))
+                        .filter(value -> !SettingValues.isFalse(value))
                         .isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.upgrade;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,15 +101,17 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         }
         if (to.major() == from.major() && to.minor() > from.minor() + 1) {
             return Optional.of(new Refusal(
-                    "etcd cannot go from " + line(from) + " to " + to.line() + " at once.",
+                    "etcd cannot go from " + VersionStep.line(from) + " to " + to.line() + " at once.",
                     "It is upgraded by one minor version at a time, on all members.",
                     path(from, to)));
         }
+        var known =
+                Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).collect(Collectors.joining(", "));
         return to.isLineOf(from) || DroppedFlags.by(to.major(), to.minor()).isPresent()
                 ? Optional.empty()
                 : Optional.of(refused(
                         to,
-                        "I know what changes with " + known() + ", and not with " + to.line() + ".",
+                        "I know what changes with " + known + ", and not with " + to.line() + ".",
                         "Read etcd's upgrade guide for " + to.line() + " first."));
     }
 
@@ -118,14 +122,6 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         }
         return "Ask " + way.getFirst() + " and upgrade; when every member runs it, "
                 + String.join(", then ", way.subList(1, way.size())) + ".";
-    }
-
-    private static String known() {
-        return Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).collect(Collectors.joining(", "));
-    }
-
-    private static String line(Version version) {
-        return version.major() + "." + version.minor();
     }
 
     private Answer no(String why, String instead) {
@@ -169,8 +165,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     private List<Member> tooOld(ClusterHealth.Clear now) {
         return now.members().stream()
                 .filter(member -> isOld(now, member, to))
-                .filter(member ->
-                        rows(version(now, member)).stream().anyMatch(row -> row != VersionEffect.V2_WRITES_STOP_START))
+                .filter(member -> !rows(version(now, member)).isEmpty())
                 .toList();
     }
 
@@ -182,12 +177,10 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .map(member -> version(now, member))
                 .min(Version::compareTo)
                 .orElseThrow();
-        var rows = rows(oldest).stream()
-                .filter(row -> row != VersionEffect.V2_WRITES_STOP_START)
-                .toList();
+        var rows = rows(oldest);
         var whole = tooOld.size() == now.members().size()
                 && now.versions().stream().distinct().count() == 1;
-        return List.of("Install the newest " + line(oldest) + atLeast(rows, oldest) + " on "
+        return List.of("Install the newest " + VersionStep.line(oldest) + atLeast(rows, oldest) + " on "
                 + (whole
                         ? "every member (now " + oldest + ")"
                         : tooOld.stream()
@@ -206,8 +199,11 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .orElse("");
     }
 
+    /// Returns the bugs that a newer patch cures. Writes through the v2 API are left to [FlagCheck].
     private List<VersionEffect> rows(Version version) {
-        return to.isLineOf(version) ? List.of() : VersionEffect.of(version, VersionEffect.Moment.UPGRADING);
+        return VersionEffect.of(version, VersionEffect.Moment.UPGRADING).stream()
+                .filter(row -> !to.isLineOf(version) && row != VersionEffect.V2_WRITES_STOP_START)
+                .toList();
     }
 
     /// Warns if the target release has known faults of its own.
@@ -246,8 +242,8 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 + " on one member at a time, the leader last; go on to the next when `health` calls all"
                 + " healthy.");
         if (now.quorum().failureTolerance() == 0) {
-            next.add("Clients wait while a member restarts: " + now.quorum().voters()
-                    + (now.quorum().voters() == 1 ? " voter alone has" : " voters have") + " nobody to spare.");
+            next.add("Clients wait while a member restarts: "
+                    + Amounts.count(now.quorum().voters(), "voter alone has", "voters have") + " nobody to spare.");
         }
         return next;
     }

@@ -1,4 +1,4 @@
-/// Decides from a look at the cluster whether an upgrade of etcd will work. Pure; nothing here makes a call.
+/// Decides from one observation whether an upgrade of etcd will work. Pure; nothing here makes a call.
 @NullMarked
 package dev.quorate.core.upgrade;
 

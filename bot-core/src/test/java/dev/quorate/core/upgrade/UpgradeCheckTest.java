@@ -2,18 +2,23 @@ package dev.quorate.core.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.UpgradeText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,6 +185,22 @@ final class UpgradeCheckTest {
                                 + " ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION",
                         "ETCD_EXPERIMENTAL_UNHEARD_OF out")
                 .doesNotContain("Take --experimental", "VERIFICATION out");
+    }
+
+    @Test
+    void a_dropped_flag_is_one_step_and_the_detector_names_it_too_once_the_new_version_is_installed() {
+        databases(3);
+        var scene = running("3.5.36", "3.5.36", "3.5.36")
+                .host(1, host -> host.arguments = List.of("/usr/bin/etcd", "--proxy=off"));
+        assertThat(answer(scene, "3.6")).containsOnlyOnce("--proxy");
+
+        scene.host(1, host -> host.installed = Optional.of(new Version(3, 6, 17)));
+        assertThat(Findings.in(scene.state()))
+                .filteredOn(finding -> finding.isOn(new Address("10.0.1.1")))
+                .singleElement()
+                .extracting(Finding::summary)
+                .asString()
+                .contains("--proxy");
     }
 
     @Test

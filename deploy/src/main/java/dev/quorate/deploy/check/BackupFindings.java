@@ -6,7 +6,7 @@ import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.core.backup.Causes;
 import dev.quorate.core.backup.Schedule;
 import dev.quorate.core.cluster.Amounts;
-import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.port.Brake;
@@ -16,25 +16,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// Checks what a cluster's scheduled snapshots need: the programs for a drill, and the second place.
-record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration deadline) {
+/// Checks what a cluster's scheduled snapshots need: the programs for a restore test, and the off-site storage.
+record BackupFindings(BackupWiring wiring, ClusterState seen) {
 
     List<CheckLine> findings() throws InterruptedException {
         var findings = new ArrayList<CheckLine>();
-        if (wiring.cluster().snapshots().isPresent()) {
-            findings.add(
-                    CheckLine.ok(about(words(wiring.cluster().snapshots().get().schedule()))));
-            drill().ifPresent(findings::add);
-            try {
-                var place = wiring.secondPlace();
-                if (place.isPresent()) {
-                    findings.add(tried(place.get()));
-                }
-            } catch (IOException e) {
-                findings.add(CheckLine.fail(about(Causes.clause(e)), "correct `key-file` under `copy-to`"));
+        findings.add(CheckLine.ok(
+                about(words(wiring.cluster().snapshots().orElseThrow().schedule()))));
+        drill().ifPresent(findings::add);
+        try {
+            var place = wiring.secondPlace();
+            if (place.isPresent()) {
+                findings.add(tried(place.get()));
             }
+        } catch (IOException e) {
+            findings.add(CheckLine.fail(about(Causes.clause(e)), "correct `key-file` under `copy-to`"));
         }
         return findings;
     }
@@ -48,12 +45,8 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
 
     /// Says nothing if no member answers, which has a line of its own.
     private Optional<CheckLine> drill() throws InterruptedException {
-        var version = connected.inventory().endpoints().stream()
-                .map(endpoint -> connected.etcd().look(endpoint, deadline))
-                .flatMap(view -> view instanceof EndpointView.Answered answered
-                        ? Stream.of(answered.status().version())
-                        : Stream.empty())
-                .findFirst();
+        var version =
+                seen.answered().stream().map(view -> view.status().version()).findFirst();
         if (version.isEmpty()) {
             return Optional.empty();
         }
@@ -71,8 +64,7 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
     private CheckLine tried(EncryptedPlace place) {
         try {
             var copies = place.list(Brake.NEVER).size();
-            var works = about(place.name() + " can be written and read, and holds " + copies
-                    + (copies == 1 ? " snapshot" : " snapshots")
+            var works = about(place.name() + " can be written and read, and holds " + Amounts.count(copies, "snapshot")
                     + (place.shelf() instanceof BucketShelf s3
                             ? "; credentials from " + s3.bucket().credentials().origin()
                             : "")
@@ -89,6 +81,6 @@ record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration 
     }
 
     private String about(String words) {
-        return "snapshots of " + connected.inventory().name() + ": " + words;
+        return "snapshots of " + seen.name() + ": " + words;
     }
 }

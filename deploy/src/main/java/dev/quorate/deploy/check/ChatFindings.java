@@ -10,15 +10,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /// Checks whether people can reach the bot through the chats and get a plan approved there.
 final class ChatFindings {
     private ChatFindings() {}
 
     static List<CheckLine> of(Configuration configuration) {
-        var findings = new ArrayList<CheckLine>();
-        configuration.chats().console().ifPresent(console -> findings.addAll(console(console, configuration)));
-        return findings;
+        return configuration
+                .chats()
+                .console()
+                .map(console -> console(console, configuration))
+                .orElse(List.of());
     }
 
     private static List<CheckLine> console(Console console, Configuration configuration) {
@@ -39,7 +42,7 @@ final class ChatFindings {
 
     private static CheckLine socket(Path socket) {
         var name = "console " + socket;
-        var folder = existingAbove(socket);
+        var folder = StoreFindings.existing(Objects.requireNonNullElse(socket.getParent(), Path.of("/")));
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
             return CheckLine.fail(
                     name + ": " + folder + " is not a directory that " + System.getProperty("user.name") + " can write",
@@ -65,14 +68,6 @@ final class ChatFindings {
         } catch (IOException e) {
             return "of " + folder;
         }
-    }
-
-    private static Path existingAbove(Path socket) {
-        var folder = socket.getParent();
-        while (folder != null && !Files.exists(folder)) {
-            folder = folder.getParent();
-        }
-        return folder == null ? Path.of("/") : folder;
     }
 
     private static boolean answers(Path socket) {

@@ -1,7 +1,5 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.network.Blocked;
@@ -9,6 +7,7 @@ import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.OwnTime;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.backup.BackupWiring;
+import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.http.paging.WebClient;
 import java.time.Duration;
@@ -71,7 +70,7 @@ public final class Checkup {
             BatchRunner.each(connectedClusters, connected -> {
                         var name = connected.inventory().name();
                         var lineage = drills.map(all -> all.lineage(name)).orElse(Lineage.UNKNOWN);
-                        var found = awaited(begin(executor, connected, lineage));
+                        var found = awaited(startAccessChecks(executor, connected, lineage));
                         var snapshots = new Part("snapshots of " + name, executor.submit(() -> snapshots(connected)));
                         found.addAll(awaited(List.of(snapshots), DRILL));
                         if (drills.isPresent()) {
@@ -109,29 +108,21 @@ public final class Checkup {
         }
     }
 
-    private List<Part> begin(ExecutorService executor, ConnectedCluster connected, Lineage lineage) {
+    private List<Part> startAccessChecks(ExecutorService executor, ConnectedCluster connected, Lineage lineage) {
+        var inventory = connected.inventory();
+        var endpoints = new EndpointFindings(inventory.name(), inventory.id(), lineage);
+        var hosts = new HostFindings(inventory.name());
         var parts = new ArrayList<Part>();
         parts.add(new Part(
-                "endpoints of " + connected.inventory().name(),
-                executor.submit(() -> endpoints(executor, connected, lineage))));
-        connected
-                .inventory()
-                .hosts()
-                .forEach(host -> parts.add(new Part("host " + host, executor.submit(() -> host(connected, host)))));
-        return parts;
-    }
-
-    private List<CheckLine> endpoints(ExecutorService executor, ConnectedCluster connected, Lineage lineage)
-            throws ExecutionException, InterruptedException {
-        var inventory = connected.inventory();
-        var answers = inventory.endpoints().stream()
-                .map(endpoint -> executor.submit(() -> connected.etcd().look(endpoint, deadline)))
-                .toList();
-        var views = new ArrayList<EndpointView>();
-        for (var answer : answers) {
-            views.add(answer.get());
+                "endpoints of " + inventory.name(),
+                executor.submit(() ->
+                        endpoints.of(connected.testEndpoints(clock, deadline).endpoints()))));
+        for (var host : inventory.hosts()) {
+            var access =
+                    executor.submit(() -> List.of(hosts.of(connected.hosts().look(host, Optional.empty(), deadline))));
+            parts.add(new Part("host " + host, access));
         }
-        return new EndpointFindings(inventory.name(), inventory.id(), lineage).of(views);
+        return parts;
     }
 
     private List<CheckLine> snapshots(ConnectedCluster connected) throws InterruptedException {
@@ -139,18 +130,11 @@ public final class Checkup {
                 .filter(cluster ->
                         cluster.inventory().name().equals(connected.inventory().name()))
                 .findFirst();
-        return settings.isEmpty()
-                ? List.of()
-                : new BackupFindings(
-                                new BackupWiring(configuration.store().folder(), settings.get(), clock),
-                                connected,
-                                deadline)
-                        .findings();
-    }
-
-    private List<CheckLine> host(ConnectedCluster connected, Address host) {
-        var view = connected.hosts().look(host, Optional.empty(), deadline);
-        return List.of(new HostFindings(connected.inventory().name()).of(view));
+        if (settings.flatMap(ClusterSettings::snapshots).isEmpty()) {
+            return List.of();
+        }
+        var wiring = new BackupWiring(configuration.store().folder(), settings.orElseThrow(), clock);
+        return new BackupFindings(wiring, connected.testEndpoints(clock, deadline)).findings();
     }
 
     private List<CheckLine> awaited(List<Part> parts) throws InterruptedException {

@@ -1,14 +1,24 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Resolver;
+import java.time.Duration;
 
 /// A cluster and the connections to it, under its configured names.
 public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort hosts) {
-    /// The cluster as the engine looks at it.
+    /// Reads each endpoint once, under its configured name.
+    ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
+        return new Observer(clock).observe(new Watched(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
+    }
+
+    /// The cluster under its members' names, as the engine observes it.
     public Watched watched(Resolver resolver) {
         return Watched.of(inventory, etcd, hosts, resolver);
     }

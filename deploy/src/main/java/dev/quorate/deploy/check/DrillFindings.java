@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Puts a fire drill into one line for each repair. A repair that Quorate is configured to do and could not finish is a
-/// failure. One that this set-up leaves to people, or that could not be tried in full, is a warning. Pure.
+/// Reports the preflight checks, one line for each repair. A repair that Quorate is configured to do and could not
+/// finish is a failure. One that this set-up leaves to people, or that could not be tried in full, is a warning.
 record DrillFindings(ClusterState seen) {
     List<CheckLine> of(FireDrill.Result result) {
         return switch (result) {

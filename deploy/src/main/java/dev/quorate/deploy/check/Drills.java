@@ -8,8 +8,8 @@ import dev.quorate.core.engine.Lineages;
 import dev.quorate.core.engine.Overlap;
 import dev.quorate.core.engine.Overlaps;
 import dev.quorate.core.engine.Planning;
-import dev.quorate.core.observe.DetailedLook;
-import dev.quorate.core.observe.PlanningFacts;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
@@ -17,6 +17,7 @@ import dev.quorate.core.port.Resolver;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.runbooks.Runbooks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,21 +68,19 @@ public final class Drills {
 
     public List<CheckLine> of(ConnectedCluster connected) throws InterruptedException {
         var cluster = connected.watched(resolver);
-        var seen = drill.look(cluster);
+        var observer = new Observer(clock);
+        var seen = observer.observe(cluster, Purpose.DECISION);
         looked.put(seen.name(), new Overlaps.Looked(cluster, Overlaps.entry(cluster, seen)));
-        var examined = new DetailedLook(cluster, clock)
-                .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
+        var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
+        var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
                 .with(lineage(seen.name()));
-        var findings = new Advisor(
-                        new Planning(Runbooks.all()).of(new PlanningFacts(cluster, clock), PlanningFacts.Effort.LIGHT),
-                        examined)
-                .advice()
-                .findings();
-        return Stream.concat(
-                        new ClusterWarnings(examined, findings).lines().stream(),
-                        new DrillFindings(seen)
-                                .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
-                .toList();
+        var planner = new Planning(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
+        var lines = new ArrayList<>(new ClusterWarnings(
+                        detailed, new Advisor(planner, detailed).advice().findings())
+                .lines());
+        lines.addAll(
+                new DrillFindings(seen).of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
+        return lines;
     }
 
     /// Compares the clusters that have been observed.

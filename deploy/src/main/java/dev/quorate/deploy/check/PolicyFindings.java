@@ -2,6 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.deploy.config.Configuration;
 import java.util.List;
@@ -35,9 +36,8 @@ final class PolicyFindings {
 
     private static CheckLine rule(Configuration configuration, String name, Rule rule) {
         var allowed = configuration.people().countIn(rule.from());
-        var what = "policy " + name + ": needs " + rule.approvals()
-                + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + groups(rule) + ", which has "
-                + allowed + (allowed == 1 ? " person" : " people");
+        var what = "policy " + name + ": needs " + Amounts.count(rule.approvals(), "approval") + " from " + groups(rule)
+                + ", which has " + Amounts.count(allowed, "person", "people");
         if (allowed < rule.approvals()) {
             return CheckLine.warn(what + "; such a plan can never run", "add people to " + groups(rule));
         }

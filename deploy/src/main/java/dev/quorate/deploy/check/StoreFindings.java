@@ -11,9 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
-/// Checks whether the record can be stored. Reads the store as `record` does, so it is safe while a bot writes.
+/// Checks whether the audit record can be stored. Reads the store as `record` does, so it is safe while a bot writes.
 final class StoreFindings {
     private static final long LITTLE_SPACE = 2L << 30;
 
@@ -21,7 +20,7 @@ final class StoreFindings {
 
     static List<CheckLine> of(Store store) {
         return switch (store) {
-            case Store.Sqlite(var file) -> sqlite(file);
+            case Store.Sqlite(var file) -> sqlite(file, existing(store.folder()));
             case Store.Postgresql postgresql -> postgresql(postgresql);
         };
     }
@@ -55,12 +54,8 @@ final class StoreFindings {
         return CheckLine.ok(name + ": opens, " + journal.runs().size() + " runs on record, " + open + " open");
     }
 
-    private static List<CheckLine> sqlite(Path file) {
-        var folder = existing(Objects.requireNonNull(file.getParent(), "the store's path is absolute"));
-        var findings = new ArrayList<CheckLine>();
-        findings.add(Files.exists(file) ? opened(file, folder) : missing(file, folder));
-        findings.add(space(folder));
-        return findings;
+    private static List<CheckLine> sqlite(Path file, Path folder) {
+        return List.of(Files.exists(file) ? opened(file, folder) : missing(file, folder), space(folder));
     }
 
     private static CheckLine missing(Path file, Path folder) {
@@ -106,7 +101,7 @@ final class StoreFindings {
                 : CheckLine.ok(what);
     }
 
-    private static Path existing(Path folder) {
+    static Path existing(Path folder) {
         var found = folder;
         while (!Files.exists(found) && found.getParent() != null) {
             found = found.getParent();

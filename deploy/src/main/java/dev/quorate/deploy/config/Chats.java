@@ -15,6 +15,6 @@ public record Chats(List<ChatService> services, Optional<Console> console) {
         return services.stream().anyMatch(service -> service.name().equals(name));
     }
 
-    /// `allowAs` lets root speak as any person: for drills.
+    /// `allowAs` lets root speak as any person: for exercises.
     public record Console(Path socket, boolean allowAs) {}
 }

@@ -46,7 +46,7 @@ public final class ConfigurationFile {
         return part(file, ConfigurationFile::configuration);
     }
 
-    /// Reads only the store, so that commands that read the record work even if other sections are unfinished.
+    /// Reads only the store, so that commands that read the audit record work even if other sections are unfinished.
     public static Store readStore(Path file) {
         return part(file, root -> StoreSection.read(root.section(KEYS)));
     }

@@ -3,7 +3,6 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.port.People;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,10 +80,6 @@ public final class ConfiguredPeople implements People {
                         .orElse(word);
     }
 
-    public List<String> names() {
-        return byName.keySet().stream().sorted().toList();
-    }
-
     /// How many people are in at least one of these groups.
     public int countIn(Set<String> groups) {
         return (int) byName.values().stream()
@@ -93,7 +88,7 @@ public final class ConfiguredPeople implements People {
     }
 
     /// Returns the sorted IDs, on this chat, of everybody who may approve the request. The asker's accounts are
-    /// excluded, whichever chat the ask came from.
+    /// excluded, whichever chat the request came from.
     public List<String> approvers(String chat, Request request) {
         return byAccount.entrySet().stream()
                 .filter(entry -> entry.getKey().chat().equals(chat))
@@ -106,10 +101,6 @@ public final class ConfiguredPeople implements People {
 
     /// Whether an account of this chat is mapped to anybody.
     public boolean hasAccountsOn(String chat) {
-        return accounts().stream().anyMatch(account -> account.chat().equals(chat));
-    }
-
-    private Collection<Account> accounts() {
-        return byAccount.keySet();
+        return byAccount.keySet().stream().anyMatch(account -> account.chat().equals(chat));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.deploy.yaml.Mistakes;
@@ -17,10 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Reads `policy`: for each risk, the overrides of the default rule, and then each cluster's overrides of that. In a
-/// rule
-/// that applies, no group may be empty and there must be enough approvers, so that a rule that nobody can satisfy is
-/// found here and not during an incident.
+/// Reads `policy`: for each risk, the overrides of the default rule, and then each cluster's overrides of that. In
+/// a rule that applies, no group may be empty and there must be enough approvers. So a rule that nobody can satisfy
+/// is found here and not during an incident.
 final class PolicySection {
     private static final List<String> KEYS = List.of("approvals", "from", "expires", "reason", "type-cluster-name");
     private static final int MOST_APPROVALS = 9;
@@ -112,8 +112,8 @@ final class PolicySection {
         var isWritten = !field.keyPath().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
             throw field.wrong("needs " + rule.approvals() + " approvals from "
-                    + String.join(", ", rule.from().stream().sorted().toList()) + ", which has only " + allowed
-                    + (allowed == 1 ? " person" : " people")
+                    + String.join(", ", rule.from().stream().sorted().toList()) + ", which has only "
+                    + Amounts.count(allowed, "person", "people")
                     + "; add people to the group, or require fewer approvals");
         }
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// `snapshots` of one cluster.
 ///
-/// - `programs`: the folders in which a drill looks for etcd; empty for the PATH
+/// - `programs`: the folders in which a restore test finds etcd; empty for the PATH
 public record SnapshotSettings(Schedule schedule, List<Path> programs, Optional<CopyTo> copyTo) {
 
     public SnapshotSettings {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The location of the durable record and of a bot's own files.
+/// The location of the audit record and of a bot's own files.
 public sealed interface Store {
     /// Returns the folder of this bot's own files. The clusters' snapshots are below it.
     Path folder();

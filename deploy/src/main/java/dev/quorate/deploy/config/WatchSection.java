@@ -21,7 +21,7 @@ final class WatchSection {
 
     private WatchSection() {}
 
-    /// `listens`: the page and the metrics show every cluster, so all are looked at.
+    /// `listens`: the page and the metrics show every cluster, so all are observed.
     static WatchSettings read(
             YamlField field, List<ClusterSettings> clusters, Policy policy, ConfiguredPeople people, boolean listens) {
         var onCall = new HashMap<ClusterName, Set<String>>();

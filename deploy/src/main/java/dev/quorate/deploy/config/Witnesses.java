@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/// The recipients of the record's checkpoint at the end of each run.
+/// The recipients of the audit record's checkpoint at the end of each run.
 ///
 /// - `syslog`: receives it over UDP; the address is not resolved yet
 public record Witnesses(List<String> rooms, Optional<InetSocketAddress> syslog) {

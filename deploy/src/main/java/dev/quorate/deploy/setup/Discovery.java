@@ -77,7 +77,7 @@ public final class Discovery {
         return find(urls(tls.isPresent(), FromInventory.read(hints, dialog)), tls, List.of(Optional.empty()));
     }
 
-    /// Returns where to look, for those who choose the ways.
+    /// Returns the URLs to try, for callers that choose a tunnel.
     List<Url> urls(AnsibleInventory inventory) throws CannotSetUp {
         return urls(tls().isPresent(), inventory);
     }

@@ -24,18 +24,10 @@ record OpenSsh(Map<String, String> environment) {
     private static final String READING = "debug1: Reading configuration data ";
 
     /// `name` is what the person's own `ssh` calls the host, and `options` what an inventory adds to that call.
-    record Login(Address host, String name, String user, int port, List<String> options) {
-        Login(Address host, String name, String user, int port) {
-            this(host, name, user, port, List.of());
-        }
-    }
+    record Login(Address host, String name, String user, int port, List<String> options) {}
 
     /// `line` is for known_hosts.
     record HostKey(String line, String fingerprint) {}
-
-    Login login(Address host, Optional<String> user) throws InterruptedException {
-        return login(host, user, host, List.of());
-    }
 
     Login login(Address host, Optional<String> user, Address called, List<String> options) throws InterruptedException {
         return loginAs(host, alias(called, settings(called.value(), options)).orElse(called.value()), user, options);

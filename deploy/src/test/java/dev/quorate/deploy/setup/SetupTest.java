@@ -58,8 +58,10 @@ final class SetupTest {
         var ssh = new OpenSsh(withSshConfig("Include " + included + "\nHost 10.0.1.*\n  User admin\n"));
         var first = new Address("10.0.1.1");
         var second = new Address("10.0.1.2");
-        assertThat(ssh.login(first, Optional.empty())).isEqualTo(new OpenSsh.Login(first, "e1", "core", 2222));
-        assertThat(ssh.login(second, Optional.empty())).isEqualTo(new OpenSsh.Login(second, "10.0.1.2", "admin", 22));
+        assertThat(ssh.login(first, Optional.empty(), first, List.of()))
+                .isEqualTo(new OpenSsh.Login(first, "e1", "core", 2222, List.of()));
+        assertThat(ssh.login(second, Optional.empty(), second, List.of()))
+                .isEqualTo(new OpenSsh.Login(second, "10.0.1.2", "admin", 22, List.of()));
     }
 
     @Test
