@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
-record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
+record BackupText(KnownSnapshots known, Backups ports, Schedule schedule) {
 
     String fault(ScheduleState.Fault fault, String why) {
         return switch (fault) {
@@ -22,7 +22,7 @@ record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
 
     String differing(MajorityCheck.Candidate source) {
         return lines(
-                "The members of " + backups.cluster() + " differ: the data on "
+                "The members of " + ports.cluster() + " differ: the data on "
                         + String.join(" and ", source.differing()) + " is not that of "
                         + source.member().endpoint().host() + ".",
                 source.agreement().isMajority()
@@ -32,13 +32,13 @@ record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
     }
 
     String agreeing() {
-        return "All voters of " + backups.cluster() + " have the same data again.";
+        return "All voters of " + ports.cluster() + " have the same data again.";
     }
 
     String damagedCopy(Snapshot copy, boolean isOnDisk, int more) {
         return lines(
                 "The copy of " + name(copy) + " in "
-                        + backups.storage().name() + " is damaged: "
+                        + ports.storage().name() + " is damaged: "
                         + copy.proof().orElseThrow().detail() + ".",
                 (isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.")
                         + (more == 0 ? "" : " Other damaged copies: " + more + "."),
@@ -47,73 +47,73 @@ record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
 
     String lostCopies(int count) {
         return lines(
-                Amounts.count(count, "copy", "copies") + " of snapshots of " + backups.cluster()
+                Amounts.count(count, "copy", "copies") + " of snapshots of " + ports.cluster()
                         + " went missing from "
-                        + backups.storage().name() + ".",
+                        + ports.storage().name() + ".",
                 "I copy again what I have on my disk. Check what deletes files there.",
                 ask("snapshots"));
     }
 
     private String missed(String why) {
         return lines(
-                "A scheduled snapshot of " + backups.cluster() + " was missed: " + why + ".",
+                "A scheduled snapshot of " + ports.cluster() + " was missed: " + why + ".",
                 newest(),
                 "I try again every " + Amounts.roughly(schedule.retry()) + ", and say when it works.",
                 ask("diagnose"));
     }
 
     String taken(Snapshot snapshot) {
-        return "Snapshots of " + backups.cluster() + " are on schedule again. I saved " + name(snapshot) + ".";
+        return "Snapshots of " + ports.cluster() + " are on schedule again. I saved " + name(snapshot) + ".";
     }
 
     String damaged(String fileName, String why) {
         return lines(
-                "The snapshot `" + fileName + "` of " + backups.cluster() + " is damaged: " + why + ".",
+                "The snapshot `" + fileName + "` of " + ports.cluster() + " is damaged: " + why + ".",
                 newest(),
-                "Check the disk of " + backups.folder().path() + ", and the members' data.",
+                "Check the disk of " + ports.folder().path() + ", and the members' data.",
                 ask("diagnose"));
     }
 
     String sound(Snapshot snapshot, Proof proof) {
-        return "The newest snapshot of " + backups.cluster() + " is good: " + name(snapshot) + " was "
+        return "The newest snapshot of " + ports.cluster() + " is good: " + name(snapshot) + " was "
                 + proof.kind().word() + ".";
     }
 
     private String undrilled(String why) {
         return lines(
-                "The restore drill of " + backups.cluster() + " did not finish: " + why + ".",
+                "The restore drill of " + ports.cluster() + " did not finish: " + why + ".",
                 "I only read the snapshot through, and found no damage.",
                 ask("snapshots"));
     }
 
     String drilled(Snapshot snapshot) {
-        return "Restore drills of " + backups.cluster() + " work again. I restored " + name(snapshot) + ".";
+        return "Restore drills of " + ports.cluster() + " work again. I restored " + name(snapshot) + ".";
     }
 
     private String uncopied(String why) {
         return lines(
-                "I cannot copy snapshots of " + backups.cluster() + " to " + why + ".",
+                "I cannot copy snapshots of " + ports.cluster() + " to " + why + ".",
                 "New ones are only on my own disk. I keep trying, and say when it works.",
                 "On my machine, run `quorate check`.");
     }
 
     String copied(SecondPlace storage) {
-        return "Snapshots of " + backups.cluster() + " reach " + storage.name() + " again.";
+        return "Snapshots of " + ports.cluster() + " reach " + storage.name() + " again.";
     }
 
     private String unkept(String why) {
         return lines(
-                "I cannot test or delete snapshots of " + backups.cluster() + ": " + why + ".",
-                "Check the disk and the owner of " + backups.folder().path() + ".");
+                "I cannot test or delete snapshots of " + ports.cluster() + ": " + why + ".",
+                "Check the disk and the owner of " + ports.folder().path() + ".");
     }
 
     String kept() {
-        return "I can test and delete snapshots of " + backups.cluster() + " again.";
+        return "I can test and delete snapshots of " + ports.cluster() + " again.";
     }
 
     String held(Snapshot snapshot) {
         return lines(
-                backups.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
+                ports.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
                         + snapshot.provenance().held().orElseThrow() + ".",
                 "I never delete " + name(snapshot) + ". "
                         + (snapshot.provenance().keysLost().isPresent()
@@ -132,7 +132,7 @@ record BackupText(KnownSnapshots known, Backups backups, Schedule schedule) {
     }
 
     private String ask(String question) {
-        return "Ask `" + question + " on " + backups.cluster() + "`.";
+        return "Ask `" + question + " on " + ports.cluster() + "`.";
     }
 
     private static String name(Snapshot snapshot) {

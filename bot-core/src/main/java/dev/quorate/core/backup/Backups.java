@@ -45,9 +45,9 @@ public record Backups(
     }
 
     /// Also breaks off when the disk gets short of `bytes`, because others write to it too.
-    Brake keepingRoom(long bytes, Brake brake) {
+    Brake keepingRoom(long bytes, Brake cancel) {
         return () -> {
-            brake.check();
+            cancel.check();
             needRoom(bytes);
         };
     }

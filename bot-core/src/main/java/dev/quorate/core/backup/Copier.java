@@ -56,7 +56,7 @@ final class Copier {
         this.schedule = schedule;
         this.localJob = localJob;
         this.notifier = notifier;
-        storage = known.backups().storage();
+        storage = known.ports().storage();
         clock = known.clock();
         calls = new PlaceCalls(threads, clock);
         quietOfLossesUntil = clock.elapsed();
@@ -98,14 +98,14 @@ final class Copier {
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
-    void tend(Brake brake) {
+    void tend(Brake cancel) {
         next = clock.elapsed().plus(schedule.poll());
         wasRefusedInThisPass = false;
         refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
         try {
-            var listed = listOrCopyBlindly(brake);
+            var listed = listOrCopyBlindly(cancel);
             if (listed.isPresent()) {
-                reconcile(listed.get(), brake);
+                reconcile(listed.get(), cancel);
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
@@ -119,14 +119,14 @@ final class Copier {
 
     /// The storage may allow nothing but writing. It still gets its copies, and the notes on disk are then all that
     /// is known.
-    private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake brake) throws IOException {
+    private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake cancel) throws IOException {
         try {
-            return Optional.of(known.list(calls, PlaceCalls.SHORT, brake));
+            return Optional.of(known.list(calls, PlaceCalls.SHORT, cancel));
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
             var snapshot = waiting(known.onDisk()).stream().findFirst().orElseThrow(() -> e);
-            if (put(snapshot, brake)) {
+            if (put(snapshot, cancel)) {
                 noteCopied(snapshot);
                 known.forgetListing();
             }
@@ -134,15 +134,15 @@ final class Copier {
         }
     }
 
-    private void reconcile(List<SecondPlace.Listed> listed, Brake brake) throws IOException {
-        checks.check(listed, brake);
+    private void reconcile(List<SecondPlace.Listed> listed, Brake cancel) throws IOException {
+        checks.check(listed, cancel);
         forgetLostCopies();
-        describe(brake);
-        prune(brake);
+        describe(cancel);
+        prune(cancel);
         var waiting = waiting(known.catalog());
         if (!waiting.isEmpty()) {
-            copy(waiting.getFirst(), brake);
-            prune(brake);
+            copy(waiting.getFirst(), cancel);
+            prune(cancel);
         }
         if (waiting.size() > 1) {
             next = clock.elapsed();
@@ -189,25 +189,25 @@ final class Copier {
     }
 
     /// Returns false if the file is damaged, or retention was quicker.
-    private boolean put(Snapshot snapshot, Brake brake) throws IOException {
+    private boolean put(Snapshot snapshot, Brake cancel) throws IOException {
         try {
-            if (calls.call(PlaceCalls.toTransfer(snapshot), brake, watched -> storage.put(snapshot, watched))) {
+            if (calls.call(PlaceCalls.toTransfer(snapshot), cancel, watched -> storage.put(snapshot, watched))) {
                 return true;
             }
             localJob.noteDamage(snapshot, "it does not match its checksum");
         } catch (NoSuchFileException e) {
-            if (known.backups().named(snapshot.fileName()).isPresent()) {
+            if (known.ports().named(snapshot.fileName()).isPresent()) {
                 throw e;
             }
         }
         return false;
     }
 
-    private void copy(Snapshot snapshot, Brake brake) throws IOException {
-        if (!put(snapshot, brake)) {
+    private void copy(Snapshot snapshot, Brake cancel) throws IOException {
+        if (!put(snapshot, cancel)) {
             return;
         }
-        checks.noteWritten(snapshot, known.list(calls, PlaceCalls.SHORT, brake));
+        checks.noteWritten(snapshot, known.list(calls, PlaceCalls.SHORT, cancel));
         if (known.offSite()
                 .sound()
                 .noneMatch(copy -> copy.fileName().equals(snapshot.fileName())
@@ -223,17 +223,17 @@ final class Copier {
     }
 
     /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
-    private void describe(Brake brake) throws IOException {
+    private void describe(Brake cancel) throws IOException {
         var catalog = known.catalog();
         for (var copy : known.state().offSite().orElseThrow().copies()) {
             var found = catalog.named(copy.fileName()).orElse(copy);
             var completed = copy.with(copy.provenance().completedBy(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
-                if (known.backups().named(copy.fileName()).isEmpty()
+                if (known.ports().named(copy.fileName()).isEmpty()
                         && catalog.lossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
                     notifier.raise("held " + copy.fileName(), notifier.text().held(found));
                 }
-                attempt("rewrite the note of " + copy.fileName(), brake, watched -> {
+                attempt("rewrite the note of " + copy.fileName(), cancel, watched -> {
                     storage.describe(completed, watched);
                     return true;
                 });
@@ -243,7 +243,7 @@ final class Copier {
 
     /// The storage must do without the bot's disk, so what guards against a loss there stays until better has
     /// arrived. A copy that seems damaged may only lack its key.
-    private void prune(Brake brake) throws IOException {
+    private void prune(Brake cancel) throws IOException {
         var onDisk = known.onDisk();
         var there = known.offSite();
         var series = Provenance.Sequence.seriesOf(onDisk.all());
@@ -255,28 +255,28 @@ final class Copier {
         var hasDeleted = false;
         for (var copy : there.sound().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
-                hasDeleted |= attempt("delete " + copy.fileName(), brake, watched -> {
+                hasDeleted |= attempt("delete " + copy.fileName(), cancel, watched -> {
                     storage.delete(copy.fileName(), watched);
                     return true;
                 });
             }
         }
         if (hasDeleted) {
-            known.list(calls, PlaceCalls.SHORT, brake);
+            known.list(calls, PlaceCalls.SHORT, cancel);
         }
     }
 
     /// Returns whether it was done. After a failure, a listing tells a refusal from an outage of the storage.
-    private boolean attempt(String what, Brake brake, PlaceCalls.Call<Boolean> call) throws IOException {
+    private boolean attempt(String what, Brake cancel, PlaceCalls.Call<Boolean> call) throws IOException {
         if (refused.containsKey(what) || wasRefusedInThisPass) {
             return false;
         }
         try {
-            return calls.call(PlaceCalls.SHORT, brake, call);
+            return calls.call(PlaceCalls.SHORT, cancel, call);
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            known.list(calls, PlaceCalls.SHORT, brake);
+            known.list(calls, PlaceCalls.SHORT, cancel);
             LOG.info("I cannot {} in {}: {}", what, storage.name(), Causes.clause(e));
             refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
             wasRefusedInThisPass = true;

@@ -54,12 +54,12 @@ final class CopyChecks {
     }
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
-    void check(List<SecondPlace.Listed> listed, Brake brake) throws Brake.GaveWay {
-        if (known.backups().storage().canOpen()) {
+    void check(List<SecondPlace.Listed> listed, Brake cancel) throws Brake.GaveWay {
+        if (known.ports().storage().canOpen()) {
             choose(listed);
             for (var name : waiting.stream().limit(1).toList()) {
                 for (var copy : known.offSite().named(name).stream().toList()) {
-                    read(copy, brake);
+                    read(copy, cancel);
                 }
                 waiting.remove(name);
             }
@@ -68,7 +68,7 @@ final class CopyChecks {
                 .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(key(copy)))
                 .toList();
         if (!untold.isEmpty()) {
-            var isOnDisk = known.backups()
+            var isOnDisk = known.ports()
                     .named(untold.getFirst().fileName())
                     .filter(file -> !file.is(Proof.Kind.DAMAGED))
                     .isPresent();
@@ -90,7 +90,7 @@ final class CopyChecks {
             Stream.of(there.best(), there.latest())
                     .flatMap(Optional::stream)
                     .map(Snapshot::fileName)
-                    .filter(name -> known.backups().named(name).isEmpty())
+                    .filter(name -> known.ports().named(name).isEmpty())
                     .forEach(waiting::add);
         }
         versions.ifPresent(before -> before.forEach((name, version) -> {
@@ -106,9 +106,9 @@ final class CopyChecks {
     }
 
     /// A copy that cannot be read, as in an archive tier, must not stop new ones.
-    private void read(Snapshot copy, Brake brake) throws Brake.GaveWay {
+    private void read(Snapshot copy, Brake cancel) throws Brake.GaveWay {
         try {
-            calls.call(PlaceCalls.toTransfer(copy), brake, watched -> verify(copy, watched));
+            calls.call(PlaceCalls.toTransfer(copy), cancel, watched -> verify(copy, watched));
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
@@ -117,29 +117,29 @@ final class CopyChecks {
     }
 
     /// Damage goes into the copy's note, so that a restart does not forget it and another bot learns of it.
-    private boolean verify(Snapshot copy, Brake brake) throws IOException {
+    private boolean verify(Snapshot copy, Brake cancel) throws IOException {
         try {
-            if (!sha256(copy, brake).equals(copy.sha256())) {
+            if (!sha256(copy, cancel).equals(copy.sha256())) {
                 throw new SecondPlace.DamagedCopy("it does not match its checksum");
             }
             return true;
         } catch (SecondPlace.DamagedCopy e) {
             known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
             if (!e.mayOnlyLackItsKey()) {
-                known.backups()
+                known.ports()
                         .storage()
-                        .describe(known.offSite().named(copy.fileName()).orElse(copy), brake);
+                        .describe(known.offSite().named(copy.fileName()).orElse(copy), cancel);
             }
             return false;
         }
     }
 
-    private String sha256(Snapshot copy, Brake brake) throws IOException {
-        try (var bytes = known.backups().storage().open(copy.fileName(), brake)) {
+    private String sha256(Snapshot copy, Brake cancel) throws IOException {
+        try (var bytes = known.ports().storage().open(copy.fileName(), cancel)) {
             var sum = MessageDigest.getInstance("SHA-256");
             var buffer = new byte[BUFFER_BYTES];
             for (var count = bytes.read(buffer); count >= 0; count = bytes.read(buffer)) {
-                brake.check();
+                cancel.check();
                 sum.update(buffer, 0, count);
             }
             return HexFormat.of().formatHex(sum.digest());

@@ -82,20 +82,19 @@ public final class Keeper implements SnapshotSupply {
         this.clock = clock;
         this.threads = threads;
         nextCount = clock.elapsed();
-        for (var backups : all) {
-            var known =
-                    new KnownSnapshots(backups, clock, () -> context.lineage().apply(backups.cluster()));
+        for (var ports : all) {
+            var known = new KnownSnapshots(ports, clock, () -> context.lineage().apply(ports.cluster()));
             clusters.put(
-                    backups.cluster(),
+                    ports.cluster(),
                     new Cluster(
                             known,
                             new Supply(known, threads, this::needLead),
-                            backups.schedule().map(schedule -> scheduled(known, schedule))));
+                            ports.schedule().map(schedule -> scheduled(known, schedule))));
         }
     }
 
     private Scheduled scheduled(KnownSnapshots known, Schedule schedule) {
-        var name = known.backups().cluster();
+        var name = known.ports().cluster();
         var notifier = new Told(
                 known,
                 schedule,
@@ -105,7 +104,7 @@ public final class Keeper implements SnapshotSupply {
         return new Scheduled(
                 localJob,
                 notifier,
-                known.backups().offSiteStorage().map(_ -> new Copier(known, schedule, localJob, notifier, threads)));
+                known.ports().offSiteStorage().map(_ -> new Copier(known, schedule, localJob, notifier, threads)));
     }
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
@@ -159,7 +158,7 @@ public final class Keeper implements SnapshotSupply {
         } catch (IOException e) {
             LOG.debug(
                     "the keys of a snapshot of {} were not counted",
-                    known.backups().cluster(),
+                    known.ports().cluster(),
                     e);
         }
     }

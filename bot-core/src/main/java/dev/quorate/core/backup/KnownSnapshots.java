@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /// Gathers what one cluster's catalog is made from. Taking, copying and restores share it, each on its own thread,
 /// and no lock is held while the off-site storage is called.
 final class KnownSnapshots {
-    private final Backups backups;
+    private final Backups ports;
     private final Clock clock;
     private final Supplier<Lineage> lineage;
     private final Map<ScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
@@ -43,24 +43,24 @@ final class KnownSnapshots {
     /// Holds for one version of a copy.
     private record Damage(String version, Proof proof) {}
 
-    KnownSnapshots(Backups backups, Clock clock, Supplier<Lineage> lineage) {
-        this.backups = backups;
+    KnownSnapshots(Backups ports, Clock clock, Supplier<Lineage> lineage) {
+        this.ports = ports;
         this.clock = clock;
         this.lineage = lineage;
-        filesAtStart = backups.offSiteStorage().isPresent() ? fileNames() : Set.of();
+        filesAtStart = ports.offSiteStorage().isPresent() ? fileNames() : Set.of();
     }
 
     private Set<String> fileNames() {
         return files().stream().map(Snapshot::fileName).collect(Collectors.toSet());
     }
 
-    Backups backups() {
-        return backups;
+    Backups ports() {
+        return ports;
     }
 
     /// The snapshots on the bot's disk, the latest date first.
     List<Snapshot> files() {
-        return backups.folder().snapshots();
+        return ports.folder().snapshots();
     }
 
     Clock clock() {
@@ -100,31 +100,31 @@ final class KnownSnapshots {
 
     /// Changes the note as it is now, if the file is still there.
     synchronized void update(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
-        var now = backups.named(snapshot.fileName());
+        var now = ports.named(snapshot.fileName());
         if (now.isPresent()) {
-            backups.folder().note(now.get().with(change.apply(now.get().provenance())));
+            ports.folder().note(now.get().with(change.apply(now.get().provenance())));
             notesWritten.incrementAndGet();
         }
     }
 
     synchronized void delete(Snapshot snapshot) throws IOException {
-        backups.folder().delete(snapshot);
+        ports.folder().delete(snapshot);
     }
 
     /// Counts the keys of the newest files that no restore test has counted.
-    void countKeys(int mostFiles, Brake brake) throws IOException {
+    void countKeys(int mostFiles, Brake cancel) throws IOException {
         var waiting = files().stream()
                 .filter(one -> one.keyCount().isEmpty() && one.proof().isEmpty() && !uncountable.contains(one.sha256()))
                 .limit(mostFiles)
                 .toList();
         for (var one : waiting) {
-            countKeys(one, brake);
+            countKeys(one, cancel);
         }
     }
 
-    void countKeys(Snapshot file, Brake brake) throws IOException {
-        brake.check();
-        var count = backups.tester().keys(file, brake);
+    void countKeys(Snapshot file, Brake cancel) throws IOException {
+        cancel.check();
+        var count = ports.tester().keys(file, cancel);
         if (count.isPresent()) {
             update(file, noted -> noted.counted(count.get()));
         } else {
@@ -132,10 +132,10 @@ final class KnownSnapshots {
         }
     }
 
-    List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake brake) throws IOException {
-        var storage = backups.storage();
+    List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake cancel) throws IOException {
+        var storage = ports.storage();
         var own = fileNames();
-        var found = calls.call(within, brake, watched -> storage.list(own, watched));
+        var found = calls.call(within, cancel, watched -> storage.list(own, watched));
         listed = found;
         renumber();
         publish();
@@ -209,7 +209,7 @@ final class KnownSnapshots {
 
     private synchronized void publish() {
         offSite = Optional.of(new ScheduleState.OffSite(
-                backups.storage().name(),
+                ports.storage().name(),
                 clock.now(),
                 listed.stream().map(this::judged).toList()));
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Finds the members whose data is the cluster's, before a snapshot is taken from one of them.
-record MajorityCheck(Backups backups, Clock clock, Brake brake) {
+record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
     /// - `differing`: where the members with other data are
     record Candidate(
             EndpointView.Answered member,
@@ -33,7 +33,7 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
     /// Returns an observation of one cluster. If the endpoints answer for several, it is the expected one, or else
     /// the largest.
     ClusterState look(Lineage lineage) throws IOException {
-        var byId = backups.source().answers().stream()
+        var byId = ports.source().answers().stream()
                 .collect(Collectors.groupingBy(
                         view -> view.status().clusterId(), LinkedHashMap::new, Collectors.toList()));
         return byId.values().stream()
@@ -41,8 +41,7 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
                 .max(Comparator.comparing((List<EndpointView.Answered> views) ->
                                 lineage.accepts(views.getFirst().status().clusterId()))
                         .thenComparingInt(List::size))
-                .map(views ->
-                        new ClusterState(backups.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
+                .map(views -> new ClusterState(ports.cluster(), clock.now(), List.copyOf(views), List.of(), List.of()))
                 .orElseThrow(() -> new IOException("no member answers me with a quorum"));
     }
 
@@ -64,8 +63,8 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
 
     private List<Candidate> compared(ClusterState first, List<Url> spared) throws IOException {
         try {
-            var seen = backups.source().withHashes(first, url -> !spared.contains(url) && mayGoOn(), clock);
-            brake.check();
+            var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayGoOn(), clock);
+            cancel.check();
             var all = seen.answered().stream()
                     .filter(MajorityCheck::isCurrent)
                     .sorted(Comparator.comparing(MajorityCheck::leads))
@@ -84,7 +83,7 @@ record MajorityCheck(Backups backups, Clock clock, Brake brake) {
 
     private boolean mayGoOn() {
         try {
-            brake.check();
+            cancel.check();
             return true;
         } catch (IOException _) {
             return false;

@@ -41,12 +41,12 @@ final class PlaceCalls {
         return SHORT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
     }
 
-    <T> T call(Duration within, Brake brake, Call<T> call) throws IOException {
-        brake.check();
+    <T> T call(Duration within, Brake cancel, Call<T> call) throws IOException {
+        cancel.check();
         if (running.stream().anyMatch(earlier -> earlier.isLeftBehind)) {
             throw new IOException("it hangs. Check its server and its mount");
         }
-        var watchdog = new Watchdog(within, brake);
+        var watchdog = new Watchdog(within, cancel);
         running.add(watchdog);
         var task = new FutureTask<>(() -> {
             try {
@@ -80,14 +80,14 @@ final class PlaceCalls {
     /// A call that makes progress checks for cancellation all the time.
     private final class Watchdog implements Brake {
         private final Duration within;
-        private final Brake brake;
+        private final Brake cancel;
         private final Duration began = clock.elapsed();
         private volatile Duration checked = began;
         private volatile boolean isLeftBehind;
 
-        Watchdog(Duration within, Brake brake) {
+        Watchdog(Duration within, Brake cancel) {
             this.within = within;
-            this.brake = brake;
+            this.cancel = cancel;
         }
 
         @Override
@@ -96,7 +96,7 @@ final class PlaceCalls {
             if (isLeftBehind) {
                 throw new GaveWay("nobody waits for this any more");
             }
-            brake.check();
+            cancel.check();
             needProgress();
         }
 

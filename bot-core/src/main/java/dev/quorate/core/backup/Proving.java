@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /// Runs the restore test of a snapshot, and judges its result.
-record Proving(Backups backups, Clock clock) {
+record Proving(Backups ports, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
     private static final long LOG_BYTES = 192L << 20;
 
@@ -25,28 +25,28 @@ record Proving(Backups backups, Clock clock) {
     /// `hindrance` is why a restore test that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
 
-    Verdict of(Snapshot snapshot, Brake brake) throws IOException {
-        var damage = backups.tester().damage(snapshot, brake);
+    Verdict of(Snapshot snapshot, Brake cancel) throws IOException {
+        var damage = ports.tester().damage(snapshot, cancel);
         if (damage.isPresent()) {
             return verdict(Proof.Kind.DAMAGED, damage.get());
         }
         var suspended = suspension();
         if (suspended.isPresent() || unfinished().contains(snapshot.fileName())) {
             var why = suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended";
-            return new Verdict(read(snapshot, why, brake), suspended);
+            return new Verdict(read(snapshot, why, cancel), suspended);
         }
         try {
-            return switch (restore(snapshot, brake)) {
-                case RestoreDrill.Served served -> judged(snapshot, served, brake);
+            return switch (restore(snapshot, cancel)) {
+                case RestoreDrill.Served served -> judged(snapshot, served, cancel);
                 case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
-                case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, brake), Optional.empty());
+                case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, cancel), Optional.empty());
             };
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            brake.check();
+            cancel.check();
             var why = Causes.clause(e);
-            return new Verdict(read(snapshot, why, brake), Optional.of(why));
+            return new Verdict(read(snapshot, why, cancel), Optional.of(why));
         }
     }
 
@@ -55,16 +55,16 @@ record Proving(Backups backups, Clock clock) {
         return Optional.of(MOST_UNFINISHED
                         + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
                         + " limit, then delete "
-                        + backups.folder().path().resolve(SnapshotFolder.Memo.UNFINISHED_TESTS.fileName()))
+                        + ports.folder().path().resolve(SnapshotFolder.Memo.UNFINISHED_TESTS.fileName()))
                 .filter(_ -> unfinished().size() >= MOST_UNFINISHED);
     }
 
     private Set<String> unfinished() {
-        return backups.folder().recall(SnapshotFolder.Memo.UNFINISHED_TESTS);
+        return ports.folder().recall(SnapshotFolder.Memo.UNFINISHED_TESTS);
     }
 
     /// The attempt is noted first, because the kernel may kill the bot along with the test.
-    private RestoreDrill.Result restore(Snapshot snapshot, Brake brake) throws IOException {
+    private RestoreDrill.Result restore(Snapshot snapshot, Brake cancel) throws IOException {
         var before = unfinished();
         var begun = new HashSet<>(before);
         begun.add(snapshot.fileName());
@@ -72,7 +72,7 @@ record Proving(Backups backups, Clock clock) {
         try {
             long hashAt =
                     snapshot.provenance().hash().map(DataHash.Hashed::revision).orElse(0L);
-            var result = backups.tester().restore(snapshot, hashAt, new Room(snapshot.bytes(), brake));
+            var result = ports.tester().restore(snapshot, hashAt, new Room(snapshot.bytes(), cancel));
             noteUnfinished(Set.of());
             return result;
         } catch (RestoreDrill.OutOfMemory e) {
@@ -87,7 +87,7 @@ record Proving(Backups backups, Clock clock) {
     private void noteUnfinished(Set<String> fileNames) throws IOException {
         var wasInterrupted = Thread.interrupted();
         try {
-            backups.folder().remember(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
+            ports.folder().remember(SnapshotFolder.Memo.UNFINISHED_TESTS, fileNames);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -96,8 +96,8 @@ record Proving(Backups backups, Clock clock) {
     }
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.
-    private Proof read(Snapshot snapshot, String why, Brake brake) throws IOException {
-        var keys = backups.tester().keys(snapshot, brake);
+    private Proof read(Snapshot snapshot, String why, Brake cancel) throws IOException {
+        var keys = ports.tester().keys(snapshot, cancel);
         return proof(
                 Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
     }
@@ -112,7 +112,7 @@ record Proving(Backups backups, Clock clock) {
                 inFile.map(KeyCount::permanent).orElse(OptionalLong.empty()));
     }
 
-    private Verdict judged(Snapshot snapshot, RestoreDrill.Served served, Brake brake) throws IOException {
+    private Verdict judged(Snapshot snapshot, RestoreDrill.Served served, Brake cancel) throws IOException {
         if (served.revision() < snapshot.revision()) {
             return verdict(
                     Proof.Kind.DAMAGED,
@@ -128,7 +128,7 @@ record Proving(Backups backups, Clock clock) {
                 ? "same hash as the member"
                 : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
         var detail = "etcd " + served.version() + ", " + hash;
-        var inFile = backups.tester().keys(snapshot, brake);
+        var inFile = ports.tester().keys(snapshot, cancel);
         return new Verdict(proof(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
     }
 
@@ -139,18 +139,18 @@ record Proving(Backups backups, Clock clock) {
     /// Demands space for the whole copy and for a repair's snapshot before the copy is made. From then on it demands
     /// only what a run needs.
     private final class Room implements Brake {
-        private final Brake brake;
+        private final Brake cancel;
         private long wanted;
 
-        Room(long bytes, Brake brake) {
-            this.brake = brake;
+        Room(long bytes, Brake cancel) {
+            this.cancel = cancel;
             wanted = 2 * bytes + LOG_BYTES;
         }
 
         @Override
         public void check() throws IOException {
-            brake.check();
-            backups.needRoom(wanted);
+            cancel.check();
+            ports.needRoom(wanted);
             wanted = 0;
         }
     }

@@ -25,15 +25,15 @@ final class Supply {
     private static final SnapshotSupply.Result READY = new SnapshotSupply.Ready(List.of());
 
     private final KnownSnapshots known;
-    private final Backups backups;
+    private final Backups ports;
     private final PlaceCalls calls;
-    private final Brake brake;
+    private final Brake cancel;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
 
-    Supply(KnownSnapshots known, Executor threads, Brake brake) {
+    Supply(KnownSnapshots known, Executor threads, Brake cancel) {
         this.known = known;
-        this.brake = brake;
-        backups = known.backups();
+        this.cancel = cancel;
+        ports = known.ports();
         calls = new PlaceCalls(threads, known.clock());
     }
 
@@ -58,13 +58,13 @@ final class Supply {
     }
 
     private SnapshotSupply.Result latest(Consumer<String> meanwhile) throws IOException {
-        if (backups.offSiteStorage().isEmpty()) {
+        if (ports.offSiteStorage().isEmpty()) {
             return READY;
         }
-        var storage = backups.offSiteStorage().get();
+        var storage = ports.offSiteStorage().get();
         var hasOwn = known.catalog().latestOnDisk().isPresent();
         try {
-            known.list(calls, hasOwn ? GLANCE : PlaceCalls.SHORT, brake);
+            known.list(calls, hasOwn ? GLANCE : PlaceCalls.SHORT, cancel);
             var catalog = known.catalog();
             var away = catalog.latest()
                     .or(() -> catalog.all().stream().findFirst())
@@ -90,19 +90,19 @@ final class Supply {
 
     /// A snapshot on the bot's disk needs no off-site storage, which may be down with the cluster.
     private SnapshotSupply.Result named(String name, Consumer<String> meanwhile) throws IOException {
-        var storage = backups.offSiteStorage();
-        var file = backups.named(name);
+        var storage = ports.offSiteStorage();
+        var file = ports.named(name);
         if (file.filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
                 .isPresent()) {
             return READY;
         }
         var isAdopted = file.isEmpty()
-                && (storage.isEmpty() || !backups.folder().broken().contains(name))
-                && backups.folder().adopt(name, known.clock().now());
+                && (storage.isEmpty() || !ports.folder().broken().contains(name))
+                && ports.folder().adopt(name, known.clock().now());
         if (isAdopted || storage.isEmpty()) {
             return READY;
         }
-        var copies = known.list(calls, PlaceCalls.SHORT, brake);
+        var copies = known.list(calls, PlaceCalls.SHORT, cancel);
         var copy = known.offSite().named(name);
         if (copy.isPresent()) {
             var more = known.catalog().named(name).orElse(copy.get()).provenance();
@@ -110,7 +110,7 @@ final class Supply {
         } else if (!copies.isEmpty() && file.isEmpty()) {
             return refusal(
                     "There is no usable snapshot `" + name + "` in "
-                            + backups.folder().path() + " or in "
+                            + ports.folder().path() + " or in "
                             + storage.get().name() + ".",
                     newestCopies() + " Ask again with one of these names, or with `latest`.");
         }
@@ -126,22 +126,22 @@ final class Supply {
     }
 
     private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {
-        var storage = backups.storage();
+        var storage = ports.storage();
         var name = copy.fileName();
         if (!storage.canOpen()) {
             throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
-        backups.needRoom(copy.bytes());
+        ports.needRoom(copy.bytes());
         if (!fetching.add(name)) {
             throw new IOException("I am still fetching " + name + " for an earlier request");
         }
         try {
             meanwhile.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
                     + storage.name() + ". The plan follows.");
-            calls.call(PlaceCalls.toTransfer(copy), brake, watched -> {
+            calls.call(PlaceCalls.toTransfer(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
-                    backups.folder()
-                            .receive(copy.with(copy.provenance().fetched()), bytes, backups.keepingRoom(0, watched));
+                    ports.folder()
+                            .receive(copy.with(copy.provenance().fetched()), bytes, ports.keepingRoom(0, watched));
                 }
                 return true;
             });
@@ -153,7 +153,7 @@ final class Supply {
         }
         LOG.info("fetched {} from {}", name, storage.name());
         try {
-            for (var file : backups.named(name).stream().toList()) {
+            for (var file : ports.named(name).stream().toList()) {
                 known.countKeys(file, briefly());
             }
         } catch (IOException e) {
@@ -165,7 +165,7 @@ final class Supply {
     private Brake briefly() {
         var end = known.clock().elapsed().plus(GLANCE);
         return () -> {
-            brake.check();
+            cancel.check();
             if (known.clock().elapsed().compareTo(end) > 0) {
                 throw new IOException("counting takes too long");
             }
@@ -174,6 +174,6 @@ final class Supply {
 
     private SnapshotSupply.Result refusal(String why, String instead) {
         return new SnapshotSupply.Failed(
-                new Refusal("I did not plan to restore " + backups.cluster() + ".", why, instead));
+                new Refusal("I did not plan to restore " + ports.cluster() + ".", why, instead));
     }
 }

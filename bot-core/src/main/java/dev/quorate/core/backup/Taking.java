@@ -21,7 +21,7 @@ final class Taking {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
-    private final Backups backups;
+    private final Backups ports;
     private final Clock clock;
     private final KnownSnapshots known;
     private final Told notifier;
@@ -32,13 +32,13 @@ final class Taking {
     Taking(KnownSnapshots known, Told notifier) {
         this.known = known;
         this.notifier = notifier;
-        backups = known.backups();
+        ports = known.ports();
         clock = known.clock();
     }
 
-    Snapshot take(Brake brake) throws IOException {
-        brake.check();
-        var check = new MajorityCheck(backups, clock, brake);
+    Snapshot take(Brake cancel) throws IOException {
+        cancel.check();
+        var check = new MajorityCheck(ports, clock, cancel);
         var seen = check.look(known.lineage());
         if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
             throw new IOException("etcd 2 has no snapshots");
@@ -48,7 +48,7 @@ final class Taking {
                 .max()
                 .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
-        backups.needRoom(2 * bytes);
+        ports.needRoom(2 * bytes);
         var last = known.onDisk().sound().filter(Snapshot::isScheduled).findFirst();
         var differed = last.flatMap(one -> one.provenance().agreement())
                 .filter(then -> !then.differing().isEmpty());
@@ -57,12 +57,11 @@ final class Taking {
         var chosen = candidates.get(failures % candidates.size());
         var endpoint = chosen.member().endpoint();
         var hash = chosen.hash()
-                .or(() ->
-                        backups.source().hash(endpoint, chosen.member().status().revision()));
+                .or(() -> ports.source().hash(endpoint, chosen.member().status().revision()));
         if (last.isPresent()) {
             holdIfForked(last.get(), chosen.member());
         }
-        var saved = save(endpoint, backups.keepingRoom(bytes, brake));
+        var saved = save(endpoint, ports.keepingRoom(bytes, cancel));
         known.update(saved, noted -> known.afterAllCopies(noted).scheduled(hash).compared(chosen.agreement()));
         failures = 0;
         notifier.compared(chosen);
@@ -72,11 +71,11 @@ final class Taking {
     /// A cluster that was wiped may have its old id, and a higher revision by now.
     private void holdIfForked(Snapshot last, EndpointView.Answered member) throws IOException {
         var id = member.status().clusterId();
-        var lost = backups.folder()
+        var lost = ports.folder()
                 .lastChange(last)
                 .filter(_ -> last.provenance().held().isEmpty()
                         && last.provenance().cluster().orElse(id).equals(id))
-                .filter(change -> backups.source().lacks(change, member.endpoint()));
+                .filter(change -> ports.source().lacks(change, member.endpoint()));
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " was gone";
             known.update(last, noted -> noted.heldBecause(why));
@@ -84,13 +83,13 @@ final class Taking {
         }
     }
 
-    private Snapshot save(Url endpoint, Brake brake) throws IOException {
-        brake.check();
-        var name = backups.prefix() + STAMP.format(clock.now()) + ".db";
-        var watch = new Watch(endpoint, brake);
-        var outcome = backups.source().save(name, endpoint, watch);
+    private Snapshot save(Url endpoint, Brake cancel) throws IOException {
+        cancel.check();
+        var name = ports.prefix() + STAMP.format(clock.now()) + ".db";
+        var watch = new Watch(endpoint, cancel);
+        var outcome = ports.source().save(name, endpoint, watch);
         if (outcome instanceof Outcome.Done) {
-            return backups.named(name).orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
+            return ports.named(name).orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
         }
         failures++;
         if (watch.reason.isPresent()) {
@@ -108,21 +107,21 @@ final class Taking {
     /// A defragmentation that somebody else starts waits for our stream, and its member answers nobody meanwhile.
     private final class Watch implements SnapshotReader.Transfer {
         private final Url endpoint;
-        private final Brake brake;
+        private final Brake cancel;
         private Duration looked = clock.elapsed();
         private Optional<IOException> reason = Optional.empty();
 
-        Watch(Url endpoint, Brake brake) {
+        Watch(Url endpoint, Brake cancel) {
             this.endpoint = endpoint;
-            this.brake = brake;
+            this.cancel = cancel;
         }
 
         @Override
         public boolean goesOn(long bytes) {
             try {
-                brake.check();
+                cancel.check();
                 if (clock.elapsed().minus(looked).compareTo(BETWEEN_LOOKS) >= 0) {
-                    if (!backups.source().answers(endpoint)) {
+                    if (!ports.source().answers(endpoint)) {
                         throw new IOException(endpoint + " stopped answering, as in a defragmentation, so I let go");
                     }
                     looked = clock.elapsed();

@@ -28,12 +28,12 @@ final class Told {
         this.known = known;
         this.isWatched = isWatched;
         this.rooms = rooms;
-        text = new BackupText(known, known.backups(), schedule);
-        told = new TreeSet<>(known.backups().folder().recall(SnapshotFolder.Memo.TOLD));
+        text = new BackupText(known, known.ports(), schedule);
+        told = new TreeSet<>(known.ports().folder().recall(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
         for (var fault : ScheduleState.Fault.values()) {
             var start = fault == ScheduleState.Fault.COPY
-                    ? known.backups().offSiteStorage().map(place -> place.name() + ": ")
+                    ? known.ports().offSiteStorage().map(place -> place.name() + ": ")
                     : Optional.of("");
             known.setFault(
                     fault,
@@ -130,7 +130,7 @@ final class Told {
     }
 
     private void keep() {
-        var folder = known.backups().folder();
+        var folder = known.ports().folder();
         try {
             folder.remember(SnapshotFolder.Memo.TOLD, told);
         } catch (IOException e) {

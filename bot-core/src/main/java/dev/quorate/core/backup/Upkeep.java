@@ -30,7 +30,7 @@ final class Upkeep {
     private static final Duration BUSY = Duration.ofMinutes(30);
 
     private final KnownSnapshots known;
-    private final Backups backups;
+    private final Backups ports;
     private final Schedule schedule;
     private final Clock clock;
     private final Supplier<Set<String>> inUse;
@@ -48,7 +48,7 @@ final class Upkeep {
         this.schedule = schedule;
         this.inUse = inUse;
         this.notifier = notifier;
-        backups = known.backups();
+        ports = known.ports();
         clock = known.clock();
         taker = new Taking(known, notifier);
         next = clock.elapsed();
@@ -69,25 +69,25 @@ final class Upkeep {
     }
 
     /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
-    void tend(Brake brake) {
+    void tend(Brake cancel) {
         next = clock.elapsed().plus(schedule.retry());
-        var isNew = !untilDue().isPositive() && take(brake);
+        var isNew = !untilDue().isPositive() && take(cancel);
         due = clock.elapsed().plus(untilDue());
         var pause = schedule.poll();
         try {
-            brake.check();
+            cancel.check();
             known.renumber();
-            if (prove(brake)) {
+            if (prove(cancel)) {
                 pause = Duration.ZERO;
             }
             if (isNew) {
-                rereadOne(brake);
+                rereadOne(cancel);
             }
             hold();
-            prune(brake);
+            prune(cancel);
             notifier.recovered(ScheduleState.Fault.FOLDER, notifier.text().kept());
         } catch (Brake.GaveWay e) {
-            LOG.debug("the snapshots of {} wait: {}", backups.cluster(), e.getMessage());
+            LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retry();
             notifier.fault(ScheduleState.Fault.FOLDER, Causes.clause(e));
@@ -107,22 +107,22 @@ final class Upkeep {
                 .orElse(Duration.ZERO);
     }
 
-    private boolean take(Brake brake) {
+    private boolean take(Brake cancel) {
         var began = clock.elapsed();
         try {
-            brake.check();
+            cancel.check();
             if (!isSwept) {
-                backups.folder().sweep(backups.prefix());
+                ports.folder().sweep(ports.prefix());
                 isSwept = true;
             }
-            var taken = taker.take(brake);
+            var taken = taker.take(cancel);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             due = clock.elapsed().plus(schedule.every());
             notifier.recovered(ScheduleState.Fault.LATE, notifier.text().taken(taken));
             return true;
         } catch (IOException e) {
-            LOG.info("no snapshot of {} yet: {}", backups.cluster(), Causes.clause(e));
+            LOG.info("no snapshot of {} yet: {}", ports.cluster(), Causes.clause(e));
             failingSince = failingSince.or(() -> Optional.of(began));
             // A bot that was down has been late for long, and its restarts must not put off the word for ever.
             var late = Collections.max(
@@ -135,16 +135,16 @@ final class Upkeep {
     }
 
     /// Tests the newest snapshot that has no test result. Returns whether more are waiting.
-    private boolean prove(Brake brake) throws IOException {
-        for (var name : backups.folder().broken()) {
+    private boolean prove(Brake cancel) throws IOException {
+        for (var name : ports.folder().broken()) {
             notifier.raise("broken " + name, notifier.text().damaged(name, "its size has changed"));
         }
         for (var snapshot : known.onDisk().sound().toList()) {
-            if (backups.folder().hasChanged(snapshot)) {
-                reread(snapshot, brake);
+            if (ports.folder().hasChanged(snapshot)) {
+                reread(snapshot, cancel);
             }
         }
-        var verifier = new Proving(backups, clock);
+        var verifier = new Proving(ports, clock);
         verifier.suspension().ifPresent(notifier::suspended);
         var all = known.onDisk().all();
         var waiting = all.stream().filter(one -> one.proof().isEmpty()).toList();
@@ -152,7 +152,7 @@ final class Upkeep {
             return false;
         }
         var snapshot = waiting.getFirst();
-        var verdict = verifier.of(snapshot, brake);
+        var verdict = verifier.of(snapshot, cancel);
         note(snapshot, verdict.proof());
         known.setFault(ScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
         verdict.hindrance().ifPresent(why -> notifier.fault(ScheduleState.Fault.RESTORE_TEST, why));
@@ -179,7 +179,7 @@ final class Upkeep {
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
-    private void rereadOne(Brake brake) throws IOException {
+    private void rereadOne(Brake cancel) throws IOException {
         var older = known.onDisk()
                 .sound()
                 .skip(1)
@@ -190,13 +190,13 @@ final class Upkeep {
                 .findFirst()
                 .or(() -> older.stream().findFirst());
         if (chosen.isPresent()) {
-            reread(chosen.get(), brake);
+            reread(chosen.get(), cancel);
             reread = chosen.get().at();
         }
     }
 
-    private void reread(Snapshot snapshot, Brake brake) throws IOException {
-        var damage = backups.tester().damage(snapshot, brake);
+    private void reread(Snapshot snapshot, Brake cancel) throws IOException {
+        var damage = ports.tester().damage(snapshot, cancel);
         if (damage.isPresent()) {
             noteDamage(snapshot, damage.get());
         } else {
@@ -208,7 +208,7 @@ final class Upkeep {
     private void hold() throws IOException {
         var catalog = known.catalog();
         var losses = new HashSet<Provenance.KeysLost>();
-        for (var file : backups.folder().snapshots().reversed()) {
+        for (var file : ports.folder().snapshots().reversed()) {
             var found = catalog.named(file.fileName()).orElse(file);
             if (file.provenance().completedBy(found.provenance()).equals(file.provenance())) {
                 continue;
@@ -227,14 +227,14 @@ final class Upkeep {
     }
 
     /// What the off-site storage says can keep a file here, but never make it go.
-    private void prune(Brake brake) throws IOException {
+    private void prune(Brake cancel) throws IOException {
         var onDisk = known.onDisk();
         var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
         var expiredHere = retention.expired(onDisk);
         var expiredEverywhere = retention.expired(known.catalog());
         for (var file : onDisk.all()) {
             if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
-                brake.check();
+                cancel.check();
                 known.delete(file);
                 LOG.info("deleted {}", file.path());
             }

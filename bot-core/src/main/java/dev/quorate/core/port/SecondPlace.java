@@ -13,16 +13,16 @@ public interface SecondPlace {
     String name();
 
     /// Returns false, and keeps nothing, if the file does not have the snapshot's checksum any more.
-    boolean put(Snapshot snapshot, Brake brake) throws IOException;
+    boolean put(Snapshot snapshot, Brake cancel) throws IOException;
 
     /// Replaces the metadata of a copy.
-    void describe(Snapshot snapshot, Brake brake) throws IOException;
+    void describe(Snapshot snapshot, Brake cancel) throws IOException;
 
     /// Returns the metadata of the copies. Of very many it returns the newest, and those named in `wanted`.
-    List<Listed> list(Set<String> wanted, Brake brake) throws IOException;
+    List<Listed> list(Set<String> wanted, Brake cancel) throws IOException;
 
-    default List<Snapshot> list(Brake brake) throws IOException {
-        return list(Set.of(), brake).stream().map(Listed::snapshot).toList();
+    default List<Snapshot> list(Brake cancel) throws IOException {
+        return list(Set.of(), cancel).stream().map(Listed::snapshot).toList();
     }
 
     /// - `snapshot`: its path is a bare file name
@@ -54,7 +54,7 @@ public interface SecondPlace {
     boolean canOpen();
 
     /// Returns the decrypted bytes.
-    InputStream open(String fileName, Brake brake) throws IOException;
+    InputStream open(String fileName, Brake cancel) throws IOException;
 
-    void delete(String fileName, Brake brake) throws IOException;
+    void delete(String fileName, Brake cancel) throws IOException;
 }

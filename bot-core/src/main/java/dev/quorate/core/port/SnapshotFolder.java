@@ -38,7 +38,7 @@ public interface SnapshotFolder {
     Optional<StoredChange> lastChange(Snapshot snapshot);
 
     /// Keeps these bytes as the snapshot that is described, if they have its size and checksum.
-    void receive(Snapshot described, InputStream bytes, Brake brake) throws IOException;
+    void receive(Snapshot described, InputStream bytes, Brake cancel) throws IOException;
 
     /// Makes a snapshot of a file that another tool made. Returns false if the folder has no such file.
     boolean adopt(String fileName, Instant now) throws IOException;
