@@ -37,7 +37,7 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
                 .collect(Collectors.groupingBy(
                         view -> view.status().clusterId(), LinkedHashMap::new, Collectors.toList()));
         return byId.values().stream()
-                .filter(views -> views.stream().anyMatch(MajorityCheck::isCurrent))
+                .filter(views -> views.stream().anyMatch(EndpointView.Answered::isServing))
                 .max(Comparator.comparing((List<EndpointView.Answered> views) ->
                                 lineage.accepts(views.getFirst().status().clusterId()))
                         .thenComparingInt(List::size))
@@ -66,7 +66,7 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
             var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayGoOn(), clock);
             cancel.check();
             var all = seen.answered().stream()
-                    .filter(MajorityCheck::isCurrent)
+                    .filter(EndpointView.Answered::isServing)
                     .sorted(Comparator.comparing(MajorityCheck::leads))
                     .map(view -> candidate(view, seen))
                     .toList();
@@ -120,10 +120,6 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
 
     private static Optional<DataHash.Hashed> hashOf(MemberId member, ClusterState seen) {
         return seen.hashes().get(member) instanceof DataHash.Hashed hashed ? Optional.of(hashed) : Optional.empty();
-    }
-
-    private static boolean isCurrent(EndpointView.Answered view) {
-        return view.reading() instanceof EndpointView.Current;
     }
 
     private static boolean leads(EndpointView.Answered view) {

@@ -111,7 +111,7 @@ final class AnotherCluster {
                 .filter(view -> seen.answered().stream()
                         .filter(other ->
                                 other.status().clusterId().equals(view.status().clusterId()))
-                        .noneMatch(other -> other.reading() instanceof EndpointView.Current))
+                        .noneMatch(EndpointView.Answered::isServing))
                 .findFirst()
                 .flatMap(view -> seen.unit(view.endpoint().address())
                         .map(unit -> no(

@@ -10,7 +10,6 @@ import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.PlanningFacts;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
@@ -36,10 +35,6 @@ public record Planning(List<Runbook> runbooks) {
         AdvicePlanner.Reader reader = (runbook, seen) ->
                 new Observer(clock).observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
         return new AdvicePlanner(runbooks, cluster.inventory(), Optional.of(reader));
-    }
-
-    public Planner of(PlanningFacts facts, PlanningFacts.Effort effort) {
-        return forAdvice(facts.cluster(), facts.clock(), Purpose.Effort.valueOf(effort.name()));
     }
 
     /// A question that takes its time for a second sample also takes it for its advice.

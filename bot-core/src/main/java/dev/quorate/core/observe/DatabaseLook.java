@@ -80,7 +80,7 @@ record DatabaseLook(ClusterReader cluster) {
     /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
     ClusterState withKeyHistory(ClusterState seen) {
         return seen.answered().stream()
-                .filter(view -> view.reading() instanceof EndpointView.Current && isV3(view))
+                .filter(view -> view.isServing() && isV3(view))
                 .min(Comparator.comparing(
                         view -> view.status().memberId().equals(view.status().leader())))
                 .map(view -> with(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, COUNTING))

@@ -22,9 +22,7 @@ record Examiner(ClusterReader cluster, Clock clock) {
     ClusterState in(ClusterState seen, boolean all, Reading meanwhile) throws InterruptedException {
         var alone = !all && !hasOutsider(seen);
         var well = seen.answered().stream()
-                .filter(view -> alone
-                        && view.reading() instanceof EndpointView.Current
-                        && !(seen.health() instanceof ClusterHealth.Blind))
+                .filter(view -> alone && view.isServing() && !(seen.health() instanceof ClusterHealth.Blind))
                 .map(view -> view.endpoint().address())
                 .toList();
         var hosts = seen.hosts().stream()
@@ -52,8 +50,7 @@ record Examiner(ClusterReader cluster, Clock clock) {
     private static boolean hasOutsider(ClusterState seen) {
         return seen.endpoints().stream()
                 .filter(view -> !(view instanceof EndpointView.Answered answered
-                        && (answered.reading() instanceof EndpointView.Current
-                                || answered.status().learner())))
+                        && (answered.isServing() || answered.status().learner())))
                 .anyMatch(view -> seen.unit(view.endpoint().address())
                         .filter(HostView.UnitFacts::running)
                         .isPresent());

@@ -135,7 +135,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
     }
 
     private static boolean reads(EndpointView view) {
-        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+        return view instanceof EndpointView.Answered answered && answered.isServing();
     }
 
     /// The read of a host, which is under way while the endpoints are asked.

@@ -89,7 +89,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
     private boolean isServedOn(Address host, DatabaseEnd copy, ClusterState seen) {
         return seen.health() instanceof ClusterHealth.Blind
                 && seen.answered().stream()
-                        .filter(view -> view.endpoint().address().equals(host) && isCurrent(view))
+                        .filter(view -> view.endpoint().address().equals(host) && view.isServing())
                         .anyMatch(view -> copy.newest()
                                 .filter(newest -> cluster.etcd().has(newest, view.endpoint(), DEADLINE) == Shared.YES)
                                 .isPresent());
@@ -142,7 +142,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
     }
 
     private static boolean isCurrent(EndpointView view) {
-        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+        return view instanceof EndpointView.Answered answered && answered.isServing();
     }
 
     private DataDirectory compared(DataDirectory data, ClusterState seen) {
@@ -158,7 +158,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
                 .filter(newest ->
                         seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())
                 .flatMap(newest -> seen.answered().stream()
-                        .filter(StoredData::isCurrent)
+                        .filter(EndpointView.Answered::isServing)
                         .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
                         .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE))))
                 .orElse(stored);

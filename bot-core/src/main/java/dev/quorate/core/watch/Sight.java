@@ -45,7 +45,7 @@ record Sight(
 
     /// Whether some member has read through a quorum.
     boolean serves() {
-        return seen.answered().stream().anyMatch(view -> view.reading() instanceof EndpointView.Current);
+        return seen.answered().stream().anyMatch(EndpointView.Answered::isServing);
     }
 
     /// Whether it shows how the cluster is, even if that is down. A refused connection shows a member that is.
