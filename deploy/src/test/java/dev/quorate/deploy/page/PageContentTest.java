@@ -69,7 +69,7 @@ final class PageContentTest {
         stage.clock.advance(Duration.ofMinutes(3));
         stage.lag = Duration.ofMinutes(3);
 
-        assertThat(alice.get("/").body()).contains("The watch is 3 min behind");
+        assertThat(alice.get("/").body()).contains("The watch is 3 minutes behind");
         assertThat(alice.get("/clusters/prod").body()).contains("This look is old");
     }
 
