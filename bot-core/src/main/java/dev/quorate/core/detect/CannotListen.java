@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -46,21 +47,22 @@ final class CannotListen implements HostCause {
     }
 
     private static Optional<Finding> port(ExaminedHost host) {
-        return new StartErrors(host)
-                .find(
-                        TAKEN,
-                        PORT,
-                        line -> holder(host, line.group(2))
-                                        .map(found -> "process " + found.pid() + " (" + Figures.foreign(found.program())
-                                                + ")")
-                                        .orElse("another process")
-                                + " listens at port " + line.group(2),
-                        line -> new HostCures(host)
-                                .repair(
-                                        "see what that process is, and stop it if you do not need it",
-                                        holder(host, line.group(2))
-                                                .map(found -> "systemctl status " + found.pid())
-                                                .orElse("ss -ltnp 'sport = :" + line.group(2) + "'")));
+        var errors = new StartErrors(host);
+        return errors.find(
+                TAKEN, PORT, line -> describeHolder(host, line.group(2)), line -> adviseStop(host, line.group(2)));
+    }
+
+    private static String describeHolder(ExaminedHost host, String port) {
+        var process = holder(host, port)
+                .map(found -> "process " + found.pid() + " (" + Figures.foreign(found.program()) + ")");
+        return process.orElse("another process") + " listens at port " + port;
+    }
+
+    private static List<Cure> adviseStop(ExaminedHost host, String port) {
+        var show = holder(host, port)
+                .map(found -> "systemctl status " + found.pid())
+                .orElse("ss -ltnp 'sport = :" + port + "'");
+        return new HostCures(host).repair("see what that process is, and stop it if you do not need it", show);
     }
 
     /// The unit's own etcd is not in its way.

@@ -34,19 +34,12 @@ record Differences(Patient member, List<Patient> models) {
 
     /// Returns a clause for each difference in the program, its user, the certificates and the address.
     List<String> ofHost() {
+        var program = differing("etcd's version", Differences::version)
+                .or(() -> differing("the image", Differences::findImage))
+                .or(() -> differing("the size of etcd's program", Differences::programSize));
         return Stream.of(
-                        differing("etcd's version", Differences::version)
-                                .or(() -> differing(
-                                        "the image",
-                                        one -> one.unit()
-                                                .flatMap(HostView.UnitFacts::container)
-                                                .map(Container::image)
-                                                .map(Figures::foreign)))
-                                .or(() -> differing("the size of etcd's program", Differences::programSize)),
-                        differing(
-                                "the unit's user",
-                                one -> one.unit()
-                                        .map(unit -> unit.user().isEmpty() ? "root" : Figures.foreign(unit.user()))),
+                        program,
+                        differing("the unit's user", Differences::findUser),
                         differing("the issuer of the peer certificate", one -> findIssuer(one, Role.PEER)),
                         differing("the issuer of the server certificate", one -> findIssuer(one, Role.SERVER)),
                         unlike(one -> UsedCertificate.findChain(one, Role.PEER_CA)
@@ -121,6 +114,17 @@ record Differences(Patient member, List<Patient> models) {
                 .map(EndpointView.Status::version)
                 .or(() -> member.seen().facts(member.host()).flatMap(HostView.Facts::etcdVersion))
                 .map(Version::toString);
+    }
+
+    private static Optional<String> findImage(Patient member) {
+        return member.unit()
+                .flatMap(HostView.UnitFacts::container)
+                .map(Container::image)
+                .map(Figures::foreign);
+    }
+
+    private static Optional<String> findUser(Patient member) {
+        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : Figures.foreign(unit.user()));
     }
 
     private static Optional<String> findIssuer(Patient member, Role role) {

@@ -23,18 +23,12 @@ public final class Findings {
 
     /// Every code that a finding can have.
     public static List<Code> codes() {
-        return Stream.concat(
-                        Stream.concat(Detectors.all().stream(), Detectors.ofSnapshots().stream())
-                                .flatMap(detector -> detector.codes().stream()),
-                        Stream.of(
-                                LostQuorum.HIDDEN,
-                                LostQuorum.WAITING,
-                                LostQuorum.HOSTS_AWAY,
-                                LostQuorum.LOST,
-                                LostQuorum.ALL_MOVED,
-                                Unexplained.DOWN,
-                                Unexplained.UNCLEAR))
-                .toList();
+        var codes = new ArrayList<Code>();
+        Detectors.all().forEach(detector -> codes.addAll(detector.codes()));
+        Detectors.ofSnapshots().forEach(detector -> codes.addAll(detector.codes()));
+        codes.addAll(List.of(LostQuorum.HIDDEN, LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST));
+        codes.addAll(List.of(LostQuorum.ALL_MOVED, Unexplained.DOWN, Unexplained.UNCLEAR));
+        return List.copyOf(codes);
     }
 
     /// Returns the findings in the order in which to act on them.

@@ -74,29 +74,24 @@ final class LeftoverEntry implements Detector {
             return Optional.empty();
         }
         var remove = BotCommand.remove(at);
-        return Optional.of(
-                units.stream().anyMatch(HostView.UnitFacts::isPod)
-                        ? found(member, clear, "the node has no etcd any more, as after `kubeadm reset`")
-                                .shownBy(Clue.read(
-                                        seen.at(),
-                                        at + " has neither " + Container.MANIFEST + " nor a write-ahead log in "
-                                                + KUBEADM_DATA + "."))
-                                .curedBy(
-                                        new Cure.Command(
-                                                "Remove the entry. Until then no control-plane node can join:", remove),
-                                        new Cure.ByHand(
-                                                "To bring the node back, run this on another control-plane node. It"
-                                                        + " prints the `kubeadm join` for "
-                                                        + at + ".",
-                                                "kubeadm token create --print-join-command --certificate-key"
-                                                    + " \"$(kubeadm init phase upload-certs --upload-certs | tail -n"
-                                                    + " 1)\""))
-                        : found(member, clear, "etcd is not installed there any more")
-                                .shownBy(Clue.read(seen.at(), at + " has no unit and no process of etcd."))
-                                .curedBy(new Cure.Command(
-                                        "If the host was cleaned or installed anew on purpose, remove the entry. Its"
-                                                + " disk is not touched:",
-                                        remove)));
+        if (units.stream().noneMatch(HostView.UnitFacts::isPod)) {
+            var words =
+                    "If the host was cleaned or installed anew on purpose, remove the entry. Its disk is not touched:";
+            return Optional.of(found(member, clear, "etcd is not installed there any more")
+                    .shownBy(Clue.read(seen.at(), at + " has no unit and no process of etcd."))
+                    .curedBy(new Cure.Command(words, remove)));
+        }
+        var lacks = at + " has neither " + Container.MANIFEST + " nor a write-ahead log in " + KUBEADM_DATA + ".";
+        var join = new Cure.ByHand(
+                "To bring the node back, run this on another control-plane node. It prints the `kubeadm join` for " + at
+                        + ".",
+                "kubeadm token create --print-join-command --certificate-key"
+                        + " \"$(kubeadm init phase upload-certs --upload-certs | tail -n 1)\"");
+        return Optional.of(found(member, clear, "the node has no etcd any more, as after `kubeadm reset`")
+                .shownBy(Clue.read(seen.at(), lacks))
+                .curedBy(
+                        new Cure.Command("Remove the entry. Until then no control-plane node can join:", remove),
+                        join));
     }
 
     /// Whether the host has no etcd and, as far as its files were listed, neither a manifest nor a log.

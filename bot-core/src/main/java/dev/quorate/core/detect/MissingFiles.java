@@ -120,15 +120,9 @@ final class MissingFiles implements HostCause {
         var cures = new HostCures(host);
         var now = host.lookups();
         if (!now.denied().isEmpty() || !now.missing().isEmpty()) {
-            return Stream.of(CLOSED, ABSENT)
-                    .flatMap(logged -> errors
-                            .find(
-                                    logged,
-                                    now.denied().isEmpty() ? MISSING : DENIED,
-                                    _ -> allUnopened(host),
-                                    _ -> openAll(host))
-                            .stream())
-                    .findFirst();
+            var code = now.denied().isEmpty() ? MISSING : DENIED;
+            return errors.find(CLOSED, code, _ -> allUnopened(host), _ -> openAll(host))
+                    .or(() -> errors.find(ABSENT, code, _ -> allUnopened(host), _ -> openAll(host)));
         }
         return errors.find(
                         CLOSED,
@@ -136,16 +130,7 @@ final class MissingFiles implements HostCause {
                         line -> now.allows(line.group(1))
                                 ? "it was denied " + line.group(1) + ", which its user may read now"
                                 : host.user() + " may not open " + line.group(1),
-                        line -> now.allows(line.group(1))
-                                ? cures.repair(
-                                        "check what SELinux, AppArmor and the unit's sandbox allow",
-                                        "ls -lZ " + line.group(1))
-                                : cures.repair(
-                                        "let the user " + host.user()
-                                                + " read that file, and check that it may enter each directory above"
-                                                + " it",
-                                        "setfacl -m u:" + host.user() + ":r " + line.group(1),
-                                        "namei -l " + line.group(1)))
+                        line -> adviseOnDenial(host, line.group(1)))
                 .or(() -> errors.find(
                         ABSENT,
                         MISSING,
@@ -156,6 +141,15 @@ final class MissingFiles implements HostCause {
                                 now.allows(line.group(1))
                                         ? "check whether a setting such as ProtectHome= or PrivateTmp= hides that file"
                                         : "put that file back, or correct the setting that names it")));
+    }
+
+    private static List<Cure> adviseOnDenial(ExaminedHost host, String path) {
+        var cures = new HostCures(host);
+        var allow =
+                "let the user " + host.user() + " read that file, and check that it may enter each directory above it";
+        return host.lookups().allows(path)
+                ? cures.repair("check what SELinux, AppArmor and the unit's sandbox allow", "ls -lZ " + path)
+                : cures.repair(allow, "setfacl -m u:" + host.user() + ":r " + path, "namei -l " + path);
     }
 
     private static String allUnopened(ExaminedHost host) {
@@ -192,18 +186,16 @@ final class MissingFiles implements HostCause {
 
     /// The owner is right, or [WrongOwner] would have said so.
     private static Optional<Finding> closedData(ExaminedHost host) {
+        var errors = new StartErrors(host);
+        var check = "check the modes, the owners and the SELinux labels on the way to the data";
         return host.data()
-                .flatMap(data -> new StartErrors(host)
-                        .find(
-                                NO_ACCESS,
-                                DENIED,
-                                _ -> "it was denied access to " + data.path(),
-                                _ -> new HostCures(host)
-                                        .repair(
-                                                "check the modes, the owners and the SELinux labels on the way to the"
-                                                        + " data",
-                                                "namei -l " + data.path() + "/member/snap/db",
-                                                "ls -ldZ " + data.path())));
+                .map(DataDirectory::path)
+                .flatMap(path -> errors.find(
+                        NO_ACCESS,
+                        DENIED,
+                        _ -> "it was denied access to " + path,
+                        _ -> new HostCures(host)
+                                .repair(check, "namei -l " + path + "/member/snap/db", "ls -ldZ " + path)));
     }
 
     private static Optional<Finding> program(ExaminedHost host) {

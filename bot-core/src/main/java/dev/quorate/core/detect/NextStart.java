@@ -171,18 +171,16 @@ final class NextStart implements Detector {
     }
 
     private static Optional<Finding> unloaded(ExaminedHost host, UnitFacts unit) {
-        return Optional.of(UNLOADED.on(
-                                host.address(),
-                                "The files of " + unit.name() + " on " + host.address()
-                                        + " were changed, and systemd has not read them.")
-                        .meaning("The next reload or boot applies the change. I cannot tell yet whether etcd starts"
-                                + " with it.")
-                        .curedBy(new Cure.ByHand(
-                                "On " + host.address() + ", read the change. If it is right, reload systemd, which"
-                                        + " restarts nothing. Then ask again.",
-                                "systemctl cat " + unit.name(),
-                                "systemctl daemon-reload")))
-                .filter(_ -> unit.needsReload() && !unit.masked());
+        if (!unit.needsReload() || unit.masked()) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        var summary = "The files of " + unit.name() + " on " + at + " were changed, and systemd has not read them.";
+        var cure = "On " + at
+                + ", read the change. If it is right, reload systemd, which restarts nothing. Then ask again.";
+        return Optional.of(UNLOADED.on(at, summary)
+                .meaning("The next reload or boot applies the change. I cannot tell yet whether etcd starts with it.")
+                .curedBy(new Cure.ByHand(cure, "systemctl cat " + unit.name(), "systemctl daemon-reload")));
     }
 
     /// A disk that is not mounted has a finding of its own.

@@ -59,9 +59,7 @@ final class RepairLeftovers implements Detector {
         return Optional.of(unit)
                 .filter(UnitFacts::forcesNewCluster)
                 .map(_ -> FORCE.on(host.address(), "force-new-cluster is still set on " + host.address() + ".")
-                        .shownBy(left(unit).stream()
-                                .map(path -> host.read(path + " is still there."))
-                                .toList())
+                        .shownBy(describeLeftFiles(host, unit))
                         .meaning("The next restart of etcd there throws every other member out and splits the cluster.")
                         .curedBy(isOurs(unit) ? finishing() : unset(host, unit)));
     }
@@ -77,21 +75,19 @@ final class RepairLeftovers implements Detector {
     }
 
     private static Optional<Finding> files(ExaminedHost host, UnitFacts unit) {
-        var left = left(unit);
-        return left.isEmpty()
+        var remove = "If that repair is over, remove these files on " + host.address() + ". Then reload systemd.";
+        return left(unit).isEmpty()
                 ? Optional.empty()
                 : Optional.of(FILES.on(host.address(), "A repair has left settings on " + host.address() + ".")
-                        .shownBy(left.stream()
-                                .map(path -> host.read(path + " is still there."))
-                                .toList())
+                        .shownBy(describeLeftFiles(host, unit))
                         .meaning("They were meant for one start. The next start of etcd reads them again.")
-                        .curedBy(
-                                isOurs(unit)
-                                        ? finishing()
-                                        : new Cure.ByHand(
-                                                "If that repair is over, remove these files on " + host.address()
-                                                        + ". Then reload systemd.",
-                                                "systemctl daemon-reload")));
+                        .curedBy(isOurs(unit) ? finishing() : new Cure.ByHand(remove, "systemctl daemon-reload")));
+    }
+
+    private static List<Clue> describeLeftFiles(ExaminedHost host, UnitFacts unit) {
+        return left(unit).stream()
+                .map(path -> host.read(path + " is still there."))
+                .toList();
     }
 
     private static List<String> left(UnitFacts unit) {

@@ -69,14 +69,7 @@ final class StarvedCpu implements Detector {
                         : "etcd on " + host
                                 + " sends its heartbeats late. Either it gets too little CPU, or its disk is slow.";
         return STARVED.on(host, summary)
-                .shownBy(throttling.stream()
-                        .map(limit -> Clue.read(
-                                member.seen().at(),
-                                String.format(
-                                        Locale.ROOT,
-                                        "It has used up its limit of %.2f CPUs in %d%% of the scheduler's periods.",
-                                        limit.cpus(),
-                                        100 * limit.throttledPeriods() / limit.periods())))
+                .shownBy(throttling.map(limit -> Clue.read(member.seen().at(), describeLimit(limit))).stream()
                         .toList())
                 .shownBy(Patient.last(member.logged(LATE)))
                 .shownBy(lateBeats(member).map(member::measured).stream().toList())
@@ -91,6 +84,15 @@ final class StarvedCpu implements Detector {
                                                 + " high \"st\" in top means that the hypervisor takes it.",
                                         "grep some /proc/pressure/cpu /proc/pressure/io",
                                         "top -b -n 1 | head -n 15"));
+    }
+
+    private static String describeLimit(HostExam.Throttling limit) {
+
+        return String.format(
+                Locale.ROOT,
+                "It has used up its limit of %.2f CPUs in %d%% of the scheduler's periods.",
+                limit.cpus(),
+                100 * limit.throttledPeriods() / limit.periods());
     }
 
     private static Cure lifting(Patient member) {

@@ -30,25 +30,23 @@ final class TerminatedPod implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         var isRestarted = host.hasUnit(unit -> unit.isPod() && unit.crashLoops() && !unit.masked());
-        return host.lastStart()
-                .find(SIGNAL)
-                .filter(_ -> isRestarted && host.couldServe())
-                .map(line -> CODE.on(
-                                host.address(),
-                                "etcd on " + host.address() + " did not crash: it was told to shut down.")
-                        .shownBy(line.clue())
-                        .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe"
-                                + " fails, or kubelet and containerd use different cgroup drivers.")
-                        .curedBy(
-                                new Cure.ByHand(
-                                        "On " + host.address()
-                                                + ", look for failed probes. If there are some, raise their"
-                                                + " failureThreshold in " + Container.MANIFEST + ".",
-                                        "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"),
-                                new Cure.ByHand(
-                                        "If there are none, compare the drivers. With kubelet's driver systemd,"
-                                                + " containerd needs SystemdCgroup = true.",
-                                        "grep cgroupDriver /var/lib/kubelet/config.yaml",
-                                        "containerd config dump | grep SystemdCgroup")));
+        var signal = host.lastStart().clues(SIGNAL);
+        if (signal.isEmpty() || !isRestarted || !host.couldServe()) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        return Optional.of(CODE.on(at, "etcd on " + at + " did not crash: it was told to shut down.")
+                .shownBy(signal)
+                .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe fails, or"
+                        + " kubelet and containerd use different cgroup drivers.")
+                .curedBy(new Cure.ByHand(
+                        "On " + at + ", look for failed probes. If there are some, raise their failureThreshold in "
+                                + Container.MANIFEST + ".",
+                        "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"))
+                .curedBy(new Cure.ByHand(
+                        "If there are none, compare the drivers. With kubelet's driver systemd, containerd needs"
+                                + " SystemdCgroup = true.",
+                        "grep cgroupDriver /var/lib/kubelet/config.yaml",
+                        "containerd config dump | grep SystemdCgroup")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -67,23 +68,14 @@ final class WrongPeerUrl implements Detector {
     private static Optional<Finding> withoutQuorum(Whereabouts found, ClusterState seen) {
         var at = found.host();
         var listed = found.member().peerUrls().getFirst();
+        var fix = new Cure.Command("When the quorum is back, correct the member list:", BotCommand.fixPeerUrl(at));
         return found.peerUrl()
                 .filter(real -> found.isMisaddressed() && seen.lastMemberList().size() > 1)
                 .filter(real -> !real.host().equals(listed.host()) || real.port() != listed.port())
-                .map(real -> (found.hasMoved()
-                                ? MOVED.on(at, "The member at " + listed.host() + " has a new address, " + at + ".")
-                                : WRONG.on(at, "The member list has a wrong peer URL for " + at + "."))
-                        .shownBy(Clue.read(
-                                seen.at(),
-                                "The last known member list has " + listed + ". "
-                                        + found.unit().name() + " on " + at + " advertises " + real + "."))
+                .map(_ -> describeMismatch(at, found, "The last known member list", seen)
                         .meaning("Other members cannot connect to it, and the list cannot be changed without a quorum."
                                 + " Its data needs no replacement.")
-                        .curedBy(
-                                listenAsListed(found),
-                                new Cure.Command(
-                                        "When the quorum is back, correct the member list:",
-                                        BotCommand.fixPeerUrl(at))));
+                        .curedBy(listenAsListed(found), fix));
     }
 
     private static Optional<Finding> finding(Whereabouts found, ClusterHealth.Clear clear, ClusterState seen) {
@@ -97,49 +89,51 @@ final class WrongPeerUrl implements Detector {
                 ? List.<Cure>of()
                 : List.<Cure>of(new Cure.Command("Then start etcd:", BotCommand.start(at)));
         var fix = BotCommand.fixPeerUrl(at);
-        var moved = "The member at " + listed.host() + " has a new address, " + at + ".";
         if (found.isMisaddressed() || found.isHalfMoved()) {
-            var real = found.peerUrl().orElseThrow();
-            var finding = found.hasMoved()
-                    ? MOVED.on(subject, moved)
-                    : WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
-            return Optional.of(finding.as(
-                            isUp
-                                            && clear.members().size() == 1
-                                            && seen.endpoints().size() == 1
-                                    ? Severity.NOTE
-                                    : Severity.WARNING)
-                    .shownBy(Clue.read(
-                            seen.at(),
-                            "The member list has " + listed + ". "
-                                    + found.unit().name() + " on " + at + " advertises " + real + "."))
-                    .meaning(
-                            !found.isMisaddressed()
-                                    ? "It listens at both for now. It loses its peers when the old one goes away."
-                                    : "Other members cannot connect to it."
-                                            + (isUp && clear.members().size() > 1
-                                                    ? " It works over its own connections, but cannot receive a"
-                                                            + " snapshot."
-                                                    : "")
-                                            + " Its data needs no replacement.")
+            var isAlone =
+                    isUp && clear.members().size() == 1 && seen.endpoints().size() == 1;
+            var works = isUp && clear.members().size() > 1
+                    ? " It works over its own connections, but cannot receive a snapshot."
+                    : "";
+            var meaning = found.isMisaddressed()
+                    ? "Other members cannot connect to it." + works + " Its data needs no replacement."
+                    : "It listens at both for now. It loses its peers when the old one goes away.";
+            return Optional.of(describeMismatch(subject, found, "The member list", seen)
+                    .as(isAlone ? Severity.NOTE : Severity.WARNING)
+                    .meaning(meaning)
                     .curedBy(new Cure.Command("Correct the member list:", fix))
                     .curedBy(start));
         }
-        return Optional.of(found)
-                .filter(_ -> !isUp && found.hasMoved() && isOneNetwork(clear, seen))
-                .map(_ -> MOVED.on(subject, moved)
-                        .shownBy(Clue.read(
-                                seen.at(),
-                                at + " holds the data of member " + member.id() + ". The member list has it at "
-                                        + listed + "."))
-                        .meaning("Its settings still name the old address. Its data needs no replacement.")
-                        .curedBy(
-                                new Cure.ByHand("Give the host its old address back. Or, on " + at + ", replace "
-                                        + listed.host() + " by " + at
-                                        + " in etcd's listen and advertise URLs and in its certificates, and"
-                                        + " run `systemctl daemon-reload`."),
-                                new Cure.Command("If you keep the new address, correct the member list:", fix))
-                        .curedBy(start));
+        if (isUp || !found.hasMoved() || !isOneNetwork(clear, seen)) {
+            return Optional.empty();
+        }
+        var holds = at + " holds the data of member " + member.id() + ". The member list has it at " + listed + ".";
+        return Optional.of(describeMove(subject, found)
+                .shownBy(Clue.read(seen.at(), holds))
+                .meaning("Its settings still name the old address. Its data needs no replacement.")
+                .curedBy(new Cure.ByHand(
+                        "Give the host its old address back. Or, on " + at + ", replace " + listed.host()
+                                + " by " + at
+                                + " in etcd's listen and advertise URLs and in its certificates, and run"
+                                + " `systemctl daemon-reload`."))
+                .curedBy(new Cure.Command("If you keep the new address, correct the member list:", fix))
+                .curedBy(start));
+    }
+
+    private static Finding describeMismatch(Address subject, Whereabouts found, String list, ClusterState seen) {
+        var at = found.host();
+        var finding = found.hasMoved()
+                ? describeMove(subject, found)
+                : WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
+        var urls = list + " has " + found.member().peerUrls().getFirst() + ". "
+                + found.unit().name() + " on " + at + " advertises "
+                + found.peerUrl().orElseThrow() + ".";
+        return finding.shownBy(Clue.read(seen.at(), urls));
+    }
+
+    private static Finding describeMove(Address subject, Whereabouts found) {
+        var old = found.member().peerUrls().getFirst().host();
+        return MOVED.on(subject, "The member at " + old + " has a new address, " + found.host() + ".");
     }
 
     /// Where the members talk over a network of their own, no host has the address at which I reach it.

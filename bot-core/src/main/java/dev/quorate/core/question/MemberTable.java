@@ -70,27 +70,19 @@ record MemberTable(ClusterState seen) {
     }
 
     private Entry of(EndpointView view) {
-        var host = view.endpoint().address();
+        var where = view.endpoint().brief();
         return switch (view) {
-            case EndpointView.Answered answered ->
-                new Entry(
-                        "up",
-                        view.endpoint().brief(),
-                        Stream.concat(
-                                        Stream.of(
-                                                answered.reading() instanceof EndpointView.Current
-                                                        ? "cluster "
-                                                                + answered.status()
-                                                                        .clusterId()
-                                                        : "no quorum"),
-                                        figures(answered).stream())
-                                .toList());
-            case EndpointView.Silent silent ->
-                new Entry(
-                        silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?",
-                        view.endpoint().brief(),
-                        Stream.concat(Stream.of(silent.why()), unit(host).stream())
-                                .toList());
+            case EndpointView.Answered answered -> {
+                var facts = figures(answered);
+                var serves = answered.reading() instanceof EndpointView.Current;
+                facts.addFirst(serves ? "cluster " + answered.status().clusterId() : "no quorum");
+                yield new Entry("up", where, facts);
+            }
+            case EndpointView.Silent silent -> {
+                var facts = Stream.concat(
+                        Stream.of(silent.why()), unit(view.endpoint().address()).stream());
+                yield new Entry(silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?", where, facts.toList());
+            }
         };
     }
 

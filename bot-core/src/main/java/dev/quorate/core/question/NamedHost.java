@@ -26,19 +26,8 @@ public final class NamedHost {
                         || member.name().equalsIgnoreCase(word)
                         || id.equals(Optional.of(member.id())))
                 .map(member -> new Address(member.where()));
-        var onHosts = seen.hosts().stream()
-                .filter(host -> host.seen()
-                                .filter(facts -> facts.hostName().equalsIgnoreCase(word))
-                                .isPresent()
-                        || host.unit()
-                                .filter(unit -> unit.memberName().equalsIgnoreCase(word))
-                                .isPresent()
-                        || (id.isPresent()
-                                && id.equals(host.seen()
-                                        .flatMap(HostView.Facts::data)
-                                        .flatMap(HostView.DataDirectory::wal)
-                                        .map(HostView.WalIdentity::member))))
-                .map(HostView::address);
+        var onHosts =
+                seen.hosts().stream().filter(host -> isCalled(host, word, id)).map(HostView::address);
         return Stream.of(
                         all(seen).filter(host -> host.value().equalsIgnoreCase(word)),
                         seen.endpoints().stream()
@@ -49,6 +38,14 @@ public final class NamedHost {
                         onHosts)
                 .flatMap(hosts -> hosts)
                 .findFirst();
+    }
+
+    private static boolean isCalled(HostView host, String word, Optional<MemberId> id) {
+        var names =
+                Stream.of(host.seen().map(HostView.Facts::hostName), host.unit().map(HostView.UnitFacts::memberName));
+        var wal = host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+        return names.flatMap(Optional::stream).anyMatch(word::equalsIgnoreCase)
+                || (id.isPresent() && id.equals(wal.map(HostView.WalIdentity::member)));
     }
 
     /// Says that the word means nobody, and who there is.
