@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs whatever demo, test and the trials need and the machine lacks. Sourced by them.
+# Installs whatever the demo, the tests and the stories need and the machine lacks. Sourced by them.
 
 # After `su` without a dash, the PATH lacks the sbin directories. dpkg then installs nothing, and nft and mkfs are not found.
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
@@ -49,16 +49,6 @@ source "$root/deploy/tools/java.bash"
 
 # shellcheck source=deploy/tools/deadline.bash
 source "$root/deploy/tools/deadline.bash"
-
-await_bot() { # PROCESS LOG WORDS [SECONDS]: waits until the log contains WORDS
-  local tenths
-  for ((tenths = 0; tenths < ${4:-$wait_seconds} * 10; tenths++)); do
-    grep -q "$3" "$2" && return
-    kill -0 "$1" 2>/dev/null || break
-    sleep 0.1
-  done
-  stop 1 "the bot has ended, or did not get ready within ${4:-$wait_seconds} s; the end of its log:"$'\n'"$(tail -n 20 "$2")"
-}
 
 # Succeeds if the jars exist and none of their sources is newer.
 is_built() {

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A three-host lab with a large database, and a bot for it. Sourced after trials.bash.
+# A three-host lab with a large database, and a bot for it. Sourced after rounds.bash.
 
 version=3.6.17
 victim=10.0.1.2
@@ -12,20 +12,12 @@ begin_large() { # MEGABYTES
 }
 
 prepare_large() { # MEGABYTES
-  prepare_trials 3 --etcd "$version" --disk "$(($1 * 2 / 1000 + 4))G"
+  begin_benchmark 3 --etcd "$version" --disk "$(($1 * 2 / 1000 + 4))G"
   programs=$(dirname "$("$root/deploy/tools/etcd-binary" etcd "$version")")
   (cd "$root/deploy/bench/large.d/load" && go build -buildvcs=false -o "$work/load") || stop 2 "Go could not build deploy/bench/large.d/load, see above."
 }
 
 ctl() { "$programs/etcdctl" --command-timeout=30m --endpoints "http://$1:2379" "${@:2}"; } # HOST ARGUMENT...
-
-patiently() { # COMMAND...: retries until it succeeds, for at most half an hour
-  local end=$((SECONDS + 1800))
-  until "$@" >"$work/said" 2>&1; do
-    ((SECONDS < end)) || stop 1 "waited in vain: $*: $(<"$work/said")"
-    sleep 0.2
-  done
-}
 
 initial_cluster() { echo node{1=http://10.0.1.1,2=http://10.0.1.2,3=http://10.0.1.3}:2380 | tr ' ' ,; }
 
@@ -45,28 +37,31 @@ make_database() { # MEGABYTES
 # shellcheck disable=SC2120 # only some benchmarks pass flags
 restore_cluster() { # FLAG... of etcdutl
   local host
-  deploy_lab break all kill >/dev/null
+  check_writes
+  expect_loss_after 0 'the large database replaces all data'
+  lab break all kill >/dev/null
   for host in 1 2 3; do restore_member "$host" "$@"; done
   sync
   for host in 1 2 3; do on "10.0.1.$host" sudo systemctl start --no-block etcd2; done
   for host in 1 2 3; do patiently is_healthy "10.0.1.$host"; done
+  write_keys 20
 }
 
 restore_member() { # NUMBER [FLAG...]
-  local tree=$lab/node$1/root
+  local tree=$state/node$1/root
   rm -r "$tree/var/lib/etcd2/member"
   "$programs/etcdutl" snapshot restore "$work/large.db" --skip-hash-check --data-dir "$tree/var/lib/etcd2" --name "node$1" \
-    --initial-cluster "$(initial_cluster)" --initial-advertise-peer-urls "http://10.0.1.$1:2380" "${@:2}" >"$work/said" 2>&1 \
-    || stop 1 "etcdutl could not restore: $(tail -n 1 "$work/said")"
+    --initial-cluster "$(initial_cluster)" --initial-advertise-peer-urls "http://10.0.1.$1:2380" "${@:2}" >"$work/printed" 2>&1 \
+    || stop 1 "etcdutl could not restore: $(tail -n 1 "$work/printed")"
   printf '[Service]\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=%d\n' $((16 << 30)) >"$tree/etc/systemd/system/etcd2.service.d/30-quota.conf"
   on "10.0.1.$1" 'sudo chown -R etcd: /var/lib/etcd2 && sudo systemctl daemon-reload'
 }
 
-# Each trial starts from the same state: 10.0.1.3 leads, no backup fills the disk, and no writes are pending.
+# Each round starts from the same state: 10.0.1.3 leads, no snapshot fills the disk, and no writes are pending.
 lose_victim() {
   local host
-  deploy_lab break "$victim" wipe >/dev/null
-  find "$lab" -path "$lab/node*" -prune -o -path '*/snapshots/*' -type f -exec rm {} +
+  lab break "$victim" wipe >/dev/null
+  find "$state" -path "$state/node*" -prune -o -path '*/snapshots/*' -type f -exec rm {} +
   rm -f "$work/backup.db"
   sync
   for host in "${survivors[@]}"; do patiently is_healthy "$host"; done
@@ -82,13 +77,12 @@ same_data() {
   revision=$(ctl 10.0.1.1 get load -w json | jq .header.revision)
   for host in 10.0.1.{1,2,3}; do
     patiently ctl "$host" endpoint hashkv --rev "$revision" -w json
-    jq '.[].HashKV.hash' "$work/said"
+    jq '.[].HashKV.hash' "$work/printed"
   done >"$work/hashes"
   [[ $(uniq -c "$work/hashes") =~ ^\ *3\ [0-9]+$ ]] || stop 1 "the members hold different data: $(xargs <"$work/hashes")"
 }
 
 by_quorate() {
-  local plan
-  plan=$(asked "replace member $victim because of a trial")
-  approved_run bob "approve $plan"
+  run_plan "replace member $victim"
+  run_milliseconds
 }

@@ -1,17 +1,10 @@
-# shellcheck shell=bash disable=SC2154  # `work` is set by the script
+# shellcheck shell=bash
 # Causes on a host or in a member's data.
 
 # Debian's etcd 3.4 logs plain text and runs as a user of its own. Its unit stays down after an exit.
 on_lab 3 --flavor etcd
-fault wrong-owner wrong-owner advice='fix owner on 10.0.1.2' short
-fault unmount-disk disk-not-mounted advice='mount disk on 10.0.1.2'
-fault read-only-disk disk-read-only
-fault unknown-flag unknown-flag short
 fault duplicate-flag setting-given-twice
-fault take-port port-taken
-fault start-limit start-limit-hit advice='start member 10.0.1.2'
 fault stop-etcd stopped advice='start member 10.0.1.2'
-fault mask masked
 fault freeze-etcd process-frozen
 fault force-new-cluster force-new-cluster-left
 fault damage-database database-damaged advice='replace member 10.0.1.2' short
@@ -55,7 +48,4 @@ fall_behind() { # HOST
     && lab ssh "$1" sudo systemctl start --no-block etcd
 }
 
-save_snapshot() {
-  ask alice 'save snapshot'
-  ask bob "approve $(jq -rs 'map(.plan // empty) | last' "$work/answer") because it is right"
-}
+save_snapshot() { (run_plan 'save snapshot'); }

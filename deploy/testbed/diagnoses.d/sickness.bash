@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Members that are up but sick, certificates, and the bot's own trouble.
+# Members that are up but sick, certificates, and the bot's own faults.
 
 on_lab 3 --flavor patroni --suite trixie --tls --auth
 fault expire-certificate certificate-expired

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # first-run has `root`, `jdk`, `work` and `state`
+# shellcheck shell=bash disable=SC2154  # story.bash has `root`, `jdk`, `work` and `state`
 # What a company puts between the bot and its chat: a proxy with a login, and a private certificate authority.
 
 # The chat listens on this machine's loopback, and only the proxy knows its name.
@@ -34,12 +34,10 @@ in_chat() { # [PERSON TEXT]
 }
 
 await_in_chat() { # PATTERN: prints what matches
-  local until=$((SECONDS + wait_seconds))
-  until grep -oE -- "$1" <<<"$(in_chat)"; do
-    ((SECONDS < until)) || stop 1 "expected '$1' in the chat, which has: $(in_chat)"$'\n'"$(on_bot sudo journalctl -u quorate -n 30)"
-    sleep 0.5
-  done
+  eventually is_in_chat "$1" || wrong "expected '$1' in the chat, which has: $(in_chat)"$'\n'"$(on_bot sudo journalctl -u quorate -n 30)"
 }
+
+is_in_chat() { grep -oE -- "$1" <<<"$(in_chat)"; } # PATTERN
 
 chat_id() { printf '%-26s' "$1" | tr ' ' x; } # NAME
 

@@ -46,24 +46,22 @@ needs_plain_unit() { ! has_containers || fail "This fault needs a flavor without
 
 needs_kubeadm() { [[ ${choice[flavor]} == kubeadm ]] || fail "This fault needs the flavor kubeadm."; }
 
-break_by_wrong_owner() {
-  cause "$1" wrong-owner "the data belongs to root now" \
-    'stop; chown -R root: "$data/member"; start' \
-    'chown -R --reference="$data" "$data/member"'
-}
+has_cause_file() { [[ $1 =~ ^[a-z0-9-]+$ && -f $cause_files/$1.bash ]]; } # FAULT
 
-break_by_unmount_disk() {
-  cause "$1" unmount-disk "the data lies on a disk that /etc/fstab names and nobody has mounted" \
-    'stop; mkdir /srv/lab-disk; chown --reference="$data" /srv/lab-disk; chmod 700 /srv/lab-disk; mv "$data/member" /srv/lab-disk/
-     echo "/srv/lab-disk $data none bind,noauto 0 0" >>/etc/fstab; systemctl daemon-reload; start' \
-    'stop; [ ! "$data" -ef /srv/lab-disk ] || umount "$data"
-     rm -rf "$data/member"; mv /srv/lab-disk/member "$data/"; rm -r /srv/lab-disk; sed -i "\,^/srv/lab-disk ,d" /etc/fstab'
-}
+list_cause_files() { basename --suffix=.bash "$cause_files"/*.bash | xargs; }
 
-break_by_read_only_disk() {
-  cause "$1" read-only-disk "the data directory is mounted read-only" \
-    'stop; mount --bind "$data" "$data"; mount -o remount,bind,ro "$data"; start' \
-    'stop; umount "$data"'
+# The rest of such a file is for deploy/testbed/diagnoses. It is read in a subshell, so that its names replace none of the lab's.
+break_as_file_says() { # HOST FAULT
+  local about fault undo
+  eval "$(
+    about=$2 fault='' undo=''
+    # shellcheck source=/dev/null
+    source "$cause_files/$2.bash"
+    declare -p about fault undo
+  )"
+  [[ -n $fault ]] || refuse "$cause_files/$2.bash sets no \`fault\`."
+  [[ $fault != *set_unit* ]] || needs_plain_unit
+  cause "$1" "$2" "$about" "$fault" "$undo"
 }
 
 # The lab has no memory controller, so a limit of the unit stands in for a small host.
@@ -72,40 +70,16 @@ break_by_out_of_memory() {
   cause "$1" out-of-memory "the unit allows etcd too little memory to start" 'stop; set_unit [Service] LimitDATA=60M; start' stop
 }
 
-break_by_unknown_flag() {
-  needs_plain_unit
-  cause "$1" unknown-flag "the unit gives etcd a misspelled flag" \
-    'stop; set_unit [Service] ExecStart= "ExecStart=/usr/bin/etcd --snapshot-cuont=5"; start'
-}
-
 break_by_duplicate_flag() {
   needs_plain_unit
   cause "$1" duplicate-flag "a flag and a variable both set the snapshot count" \
     'stop; set_unit [Service] Environment=ETCD_SNAPSHOT_COUNT=5 ExecStart= "ExecStart=/usr/bin/etcd --snapshot-count=5"; start'
 }
 
-break_by_take_port() {
-  cause "$1" take-port "another process listens at port 2380" \
-    'stop; systemd-run --quiet --unit=lab-squatter systemd-socket-activate --listen=0.0.0.0:2380 --accept /bin/true
-     until ss -Htln "sport = :2380" | grep -q .; do sleep 0.1; done; start' \
-    'systemctl stop lab-squatter'
-}
-
 break_by_start_timeout() {
   needs_plain_unit
   cause "$1" start-timeout "a start takes longer than systemd waits" \
     'stop; set_unit [Service] "ExecStartPre=/bin/sleep 60" TimeoutStartSec=1 Restart=always; start'
-}
-
-break_by_start_limit() {
-  needs_plain_unit
-  cause "$1" start-limit "systemd refuses to start etcd once more" \
-    'set_unit [Unit] StartLimitIntervalSec=1h StartLimitBurst=1
-     systemctl restart "$unit" 2>/dev/null || true; ! systemctl restart "$unit" 2>/dev/null'
-}
-
-break_by_mask() {
-  cause "$1" mask "$etcd_unit is stopped and masked" 'stop; systemctl --quiet mask "$unit"' 'systemctl --quiet unmask "$unit"'
 }
 
 break_by_force_new_cluster() {

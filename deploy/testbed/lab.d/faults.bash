@@ -4,7 +4,8 @@
 lab_break() { # HOST|all FAULT
   need_lab
   lock
-  [[ $2 != *_* ]] && declare -F "break_by_${2//-/_}" >/dev/null || refuse "deploy/lab cannot break by '$2'; see deploy/lab help"
+  has_cause_file "$2" || { [[ $2 != *_* ]] && declare -F "break_by_${2//-/_}" >/dev/null; } \
+    || refuse "deploy/lab cannot break by '$2'; see deploy/lab help"
   if [[ $1 == all ]]; then
     break_all "$2"
   else
@@ -32,7 +33,7 @@ break_host() { # HOST FAULT
   case $2 in
     kill | wipe | stop-etcd) ! is_idle_spare "$1" || fail "$(name_of "$1") is spare: no etcd runs there that could be broken" ;;
   esac
-  "break_by_${2//-/_}" "$1"
+  if has_cause_file "$2"; then break_as_file_says "$1" "$2"; else "break_by_${2//-/_}" "$1"; fi
 }
 
 break_by_kill() {
@@ -165,7 +166,7 @@ lab_heal() { # [HOST [FAULT]]
   local host hosts
   if (($# > 0)); then hosts=$(host_number "$1"); else hosts=$(all_hosts); fi
   if (($# == 2)); then
-    end_trouble "$hosts" "$2"
+    end_fault "$hosts" "$2"
     return
   fi
   # Finishes each phase on all hosts before the next, because a member needs the others for quorum.
@@ -175,13 +176,13 @@ lab_heal() { # [HOST [FAULT]]
 }
 
 mend_host() { # HOST
-  local name trouble
+  local name fault
   name=$(name_of "$1")
   if is_orphaned "$1"; then power_off "$1"; fi
   if ! has_power "$1"; then power_on "$1"; say "$name: switched on"; fi
   if is_frozen "node$1"; then thaw_cgroup "node$1"; say "$name: thawed"; fi
   if is_cut_off "$1"; then reconnect "$1"; say "$name: reconnected"; fi
-  for trouble in hide close-peer-port slow; do end_trouble "$1" "$trouble"; done
+  for fault in hide close-peer-port slow; do end_fault "$1" "$fault"; done
   end_sickness "$1"
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Clients that write through every member. Each acknowledged write is logged outside the cluster as: KEY REVISION HOST.
+# A story that loses writes by design lists their keys in the file given-up.
 
 load_batch=15
 # An hour at five writes a second.
@@ -8,14 +9,14 @@ load_seconds=3600
 
 load_log() { echo "$state/acknowledged"; }
 
-lab_load() { # start | stop | run | burst COUNT [HOST] | check | served
+lab_load() { # start | stop | run | burst COUNT [HOST] | check [--skip-down] | served
   need_lab
   case $1 in
     start) need_arguments 'load start' 0 0 $(($# - 1)); start_load ;;
     stop) need_arguments 'load stop' 0 0 $(($# - 1)); kill_cgroup load ;;
     run) need_arguments 'load run' 0 0 $(($# - 1)); through "$(writable_hosts)" keep_writing ;;
     burst) need_arguments 'load burst' 1 2 $(($# - 1)); write_burst "${@:2}" ;;
-    check) need_arguments 'load check' 0 0 $(($# - 1)); check_load ;;
+    check) need_arguments 'load check' 0 1 $(($# - 1)); check_load "${@:2}" ;;
     served) need_arguments 'load served' 0 0 $(($# - 1)); list_served ;;
     *) refuse "deploy/lab load does not know '$1'; it knows start, stop, run, burst, check and served" ;;
   esac
@@ -122,39 +123,60 @@ log_answers() { # HOST
   done
 }
 
-check_load() { # true when each member has every logged write, under the revision that was acknowledged
+# The check of acknowledged writes: true when each member has every logged write, under the revision that was acknowledged.
+check_load() { # [--skip-down]
+  [[ ${1:---skip-down} == --skip-down ]] || refuse "deploy/lab load check takes --skip-down or nothing, not '$1'."
   [[ -s $(load_log) ]] || fail "No write is logged yet; start the clients: deploy/lab load start"
-  local logged members host lacking code=0
-  logged=$(cut -d' ' -f1,2 "$(load_log)" | sort)
-  members=$(listed_members)
+  local owed members host lacking checked=0 code=0
+  touch "$state/given-up"
+  owed=$(awk 'FILENAME == ARGV[1] { gone[$1]; next } !($1 in gone) { print $1, $2 }' "$state/given-up" "$(load_log)" | sort)
+  [[ -n $owed ]] || fail "Every logged write was given up, so there is nothing to look for."
+  if ! members=$(listed_members); then
+    (($# > 0)) || fail "No host lists the members; see deploy/lab status"
+    members=$(writable_hosts)
+  fi
   for host in $members; do
-    if has_logged_writes "$host" || { is_unharmed "$host" && await has_logged_writes "$host"; }; then
-      say "$(name_of "$host"): has all $(wc -l <<<"$logged") acknowledged writes"
+    if has_owed_writes "$host" || catches_up "$host" "$@"; then
+      checked=$((checked + 1))
+      say "$(name_of "$host"): has all $(wc -l <<<"$owed") acknowledged writes"
+    elif (($# > 0)) && { [[ $lacking == "$silent" ]] || ! is_unharmed "$host"; }; then
+      say "$(name_of "$host"): NOT CHECKED, it is down or broken"
     else
       say "$(name_of "$host"): $lacking"
       code=1
     fi
   done
+  ((checked > 0 || code > 0)) || fail "No member can be read, so the acknowledged writes are not checked."
   return "$code"
 }
 
+# A member may be behind. Once it has served a linearizable read, what it still lacks is lost.
+catches_up() { # HOST [--skip-down]
+  [[ $# == 1 || $lacking != "$silent" ]] && is_unharmed "$1" && await has_owed_writes_or_is_current "$1" && has_owed_writes "$1"
+}
+
+has_owed_writes_or_is_current() { has_owed_writes "$1" || etcdctl_in_host "$1" get load >/dev/null 2>&1; } # HOST
+
+# Prints the hosts that a member's peer URL or client URL names. A fault may have spoiled one of the two.
 listed_members() {
   local host list
   for host in $(writable_hosts); do
     list=$(etcdctl_in_host "$host" --command-timeout=2s member list 2>/dev/null) || continue
-    awk -F', ' '{ print $4 }' <<<"$list" | sed 's/.*\([1-9]\):2380.*/\1/' | sort
+    grep -oE "//(node|$subnet\.)[1-9]:" <<<"$list" | sed 's/.*\(.\):/\1/' | sort -u
     return
   done
-  fail "No host lists the members; see deploy/lab status"
+  return 1
 }
 
+silent='does not answer'
+
 # Reads the member's own copy. Sets `lacking`.
-has_logged_writes() { # HOST
+has_owed_writes() { # HOST
   local held missing
-  lacking='does not answer'
+  lacking=$silent
   held=$(etcdctl_in_host "$1" get load/ --prefix --consistency=s --write-out=fields 2>/dev/null) || return 1
   missing=$(tr -d '"' <<<"$held" | awk '$1 == "Key" { key = $3 } $1 == "ModRevision" { revision = $3 } $1 == "Value" && $3 == key { print key, revision }' \
-    | sort | comm -13 - <(echo "$logged"))
-  lacking="lacks $(wc -l <<<"$missing") of $(wc -l <<<"$logged") acknowledged writes, such as ${missing%% *}"
+    | sort | comm -13 - <(echo "$owed"))
+  lacking="lacks $(wc -l <<<"$missing") of $(wc -l <<<"$owed") acknowledged writes, such as ${missing%% *}"
   [[ -z $missing ]]
 }

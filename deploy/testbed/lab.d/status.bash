@@ -71,7 +71,7 @@ faults_of() { # HOST
   etcd_is_stopped_by_signal "$1" && ! is_slow "$1" && faults+=(freeze-etcd)
   disk_is_filled "$1" && faults+=(disk-full)
   has_no_data "$1" && ! is_idle_spare "$1" && faults+=(wipe)
-  mapfile -t -O "${#faults[@]}" faults < <(troubles_of "$1"; causes_on "$1")
+  mapfile -t -O "${#faults[@]}" faults < <(disturbances_of "$1"; causes_on "$1")
   ((${#faults[@]} > 0)) || faults=(-)
   echo "${faults[*]}"
 }

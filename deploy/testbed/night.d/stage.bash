@@ -1,46 +1,22 @@
-# shellcheck shell=bash disable=SC2154  # trials.bash has `root` and `lab`
-# The cluster, the bot, Prometheus and Alertmanager, a pager, somebody who reads the room, and somebody who looks at the page.
+# shellcheck shell=bash disable=SC2154  # story.bash has `root`, `state` and `work`
+# The cluster, the bot, Prometheus and Alertmanager, a pager, somebody who reads the room, and somebody who reads the page.
 
 bot_address=127.0.0.1:9390
 prometheus_address=127.0.0.1:9090
 alertmanager_address=127.0.0.1:9093
 pager_address=127.0.0.1:9099
-started=()
-
-tell() { printf '\n%s  %s\n' "$(date -u +%T)" "$*"; }
-
-wrong() { stop 1 "WRONG: $1"; } # WHY
-
-awaits() { # WHAT COMMAND...
-  local until=$((SECONDS + wait_seconds))
-  until "${@:2}"; do
-    ((SECONDS < until)) || wrong "waited $wait_seconds s in vain for $1."
-    sleep 0.5
-  done
-}
 
 fetch() { curl -sf -m "$wait_seconds" --noproxy '*' "$@"; }
 
 set_stage() {
-  work=$(mktemp -d /tmp/quorate-night.XXXXXX)
-  trap end_night EXIT
   tell "three hosts with etcd and a password, the bot, Prometheus and Alertmanager"
-  deploy_lab up 3 --auth >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
-  deploy_lab put story 'written before' >/dev/null
+  boot_lab 3 --auth
   configure_bot
   start_pager
   start_alertmanager
   start_watching_bot
   start_prometheus
-  awaits "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{cluster="lab", state="healthy"} == 1'
-}
-
-end_night() {
-  local status=$?
-  kill "${started[@]}" 2>/dev/null || true
-  kill -CONT "${started[@]}" 2>/dev/null || true
-  deploy_lab down >/dev/null
-  if ((status == 0)); then rm -rf "$work"; else say "The room and the logs are in $work."; fi
+  await has 'count(up == 1) == 4 and on () quorate_cluster_state{cluster="lab", state="healthy"} == 1'
 }
 
 configure_bot() {
@@ -48,7 +24,7 @@ configure_bot() {
   for token in metrics alerts; do
     od -An -tx1 -N16 /dev/urandom | tr -d ' \n' | install -m 600 /dev/stdin "$work/$token-token"
   done
-  cat >>"$lab/quorate.yaml" <<YAML
+  cat >>"$state/quorate.yaml" <<YAML
 defaults: {watch: true}
 http: {listen: "$bot_address", metrics-token-file: $work/metrics-token, alerts-token-file: $work/alerts-token}
 alertmanager: {url: "http://$alertmanager_address", labels: {team: storage}}
@@ -57,10 +33,8 @@ YAML
 }
 
 start_watching_bot() {
-  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >>"$work/bot.log" 2>&1 &
-  bot=$!
-  started+=("$bot")
-  awaits "/readyz" fetch -o /dev/null "http://$bot_address/readyz"
+  start_bot
+  await fetch -o /dev/null "http://$bot_address/readyz"
   listen
   sign_in
 }
@@ -77,7 +51,6 @@ start_pager() {
       print "$path ", $body =~ tr/\n//dr, "\n";
       print $call "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
       close $call }' "$pager_address" >>"$work/pager.log" &
-  started+=($!)
 }
 
 # Prints each alert that the pager was sent.
@@ -113,8 +86,7 @@ YAML
     "$("$root/deploy/tools/prometheus-binary" prometheus-alertmanager)" --config.file="$work/alertmanager.yaml" --storage.path="$work/alertmanager" \
     --web.listen-address=$alertmanager_address --cluster.listen-address= >"$work/alertmanager.log" 2>&1 &
   alertmanager=$!
-  started+=("$alertmanager")
-  awaits Alertmanager fetch -o /dev/null "http://$alertmanager_address/-/ready"
+  await fetch -o /dev/null "http://$alertmanager_address/-/ready"
 }
 
 # The rule waits for 30 s, so that the first message is the watch's own.
@@ -139,7 +111,6 @@ YAML
   scrape_etcd_at /metrics
   "$("$root/deploy/tools/prometheus-binary" prometheus)" --config.file="$work/prometheus.yaml" --storage.tsdb.path="$work/prometheus" \
     --web.listen-address=$prometheus_address >"$work/prometheus.log" 2>&1 &
-  started+=($!)
 }
 
 scrape_etcd_at() { # PATH
@@ -155,10 +126,9 @@ listen() {
   touch "$work/room.json"
   known=$(wc -l <"$work/room.json")
   perl -MIO::Socket::UNIX -e '$| = 1; $room = IO::Socket::UNIX->new(shift) or die $!; print $room shift, "\n"; print while <$room>' \
-    "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >>"$work/room.json" &
+    "$state/chat.sock" '{"room": "ops", "as": "carol"}' >>"$work/room.json" &
   listener=$!
-  started+=("$listener")
-  awaits "carol in the room" is_greeted "$known"
+  await is_greeted "$known"
 }
 
 is_greeted() { [[ $(tail -n "+$(($1 + 1))" "$work/room.json") == *carol* ]]; } # LINES to pass over

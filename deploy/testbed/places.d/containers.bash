@@ -19,7 +19,7 @@ try_image() {
   expect_a_working_bot sudo podman exec quorate quorate
   on_bot sudo podman exec --env QUORATE_JAVA_OPTIONS=-Xshare:on quorate quorate version
   on_bot sudo podman stop --time 30 quorate
-  expect '^0$' "$(on_bot sudo podman wait quorate)"
+  expect "$(on_bot sudo podman wait quorate)" '^0$'
   on_bot sudo podman logs quorate >"$work/log" 2>&1
   ! grep -E 'not found|ERROR' "$work/log" || stop 1 "the image lacks something."
 }
@@ -28,14 +28,14 @@ try_image() {
 start_apiserver() {
   openssl genrsa -out "$work/accounts.key" 2048 2>/dev/null
   token=$(openssl rand -hex 16)
-  echo "$token,trial,1,system:masters" >"$work/tokens"
+  echo "$token,story,1,system:masters" >"$work/tokens"
   "$kube_apiserver" --etcd-servers=https://10.0.1.1:2379 --etcd-cafile="$state/ca.pem" --etcd-certfile="$state/bot.pem" --etcd-keyfile="$state/bot.key" \
     --bind-address=10.0.1.254 --advertise-address=10.0.1.254 --cert-dir="$work" --token-auth-file="$work/tokens" \
     --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=https://lab.invalid \
     --service-account-key-file="$work/accounts.key" --service-account-signing-key-file="$work/accounts.key" >"$work/apiserver.log" 2>&1 </dev/null &
   apiserver=$!
   disown
-  await kube /readyz || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
+  comes_true kube /readyz || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
 }
 
 kube() { # PATH CURL-OPTION...
@@ -45,7 +45,7 @@ kube() { # PATH CURL-OPTION...
 
 # Applies the object on stdin as kubectl would. An unknown field is an error, and so is a warning.
 apply() { # PATH [MORE-QUERY]
-  kube "$1?fieldManager=trial&fieldValidation=Strict${2:-}" --request PATCH --header 'Content-Type: application/apply-patch+yaml' \
+  kube "$1?fieldManager=story&fieldValidation=Strict${2:-}" --request PATCH --header 'Content-Type: application/apply-patch+yaml' \
     --data-binary @- --dump-header "$work/headers" >"$work/applied" || stop 1 "$1 was refused: $(<"$work/applied")"
   ! grep -i '^warning:' "$work/headers" || stop 1 "$1 got a warning."
 }
@@ -104,7 +104,7 @@ try_kubernetes() {
   # The node has neither a pod network nor controllers of cgroups.
   apply "$ours" <<<'{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "quorate"}}'
   pod_of_the_manifest | jq '.spec += {nodeName: "node2", hostNetwork: true} | del(.spec.containers[].resources)' | apply "$ours/pods/quorate-0"
-  await pod_is_ready || stop 1 "the pod did not get ready: $(kube "$ours/events" | jq -r '.items[].message'; cat "$bot_root"/var/log/pods/quorate_*/*/*.log)"
+  comes_true pod_is_ready || stop 1 "the pod did not get ready: $(kube "$ours/events" | jq -r '.items[].message'; cat "$bot_root"/var/log/pods/quorate_*/*/*.log)"
   container=$(kube "$ours/pods/quorate-0" | jq -r '.status.containerStatuses[0].containerID | ltrimstr("containerd://")')
   expect_a_working_bot sudo ctr -n k8s.io tasks exec --exec-id '$RANDOM' "$container" quorate
   kill -9 "$apiserver"

@@ -9,16 +9,15 @@ configure_service() {
 
 # The host has no rpm and no way to fetch one, so it borrows this machine's, with its libraries.
 lend_rpm() {
-  local program
-  program=$(command -v rpm)
-  install -D --target-directory="$bot_root/opt/rpm" "$program"
-  ldd "$program" | grep -oE '[[:space:]]/[^ ]+' | xargs install --target-directory="$bot_root/opt/rpm"
+  local binary
+  binary=$(command -v rpm)
+  install -D --target-directory="$bot_root/opt/rpm" "$binary"
+  ldd "$binary" | grep -oE '[[:space:]]/[^ ]+' | xargs install --target-directory="$bot_root/opt/rpm"
   cp -rL /usr/lib/rpm "$bot_root/usr/lib/"
   install /dev/stdin "$bot_root/usr/bin/rpm" <<<$'#!/bin/sh\nexec /opt/rpm/ld-linux* --library-path /opt/rpm /opt/rpm/rpm --noplugins "$@"'
 }
 
 tell_memory() {
-  await on_bot "sudo journalctl -u quorate | grep ' warm after '" || stop 1 "the bot did not get warm."
   # Java hands freed memory back every five seconds.
   sleep 6
   say "memory when idle, with TLS and the console: $(on_bot 'ps -o rss= -u quorate' | awk '{ print int($1 / 1024) }') MiB"
@@ -30,8 +29,8 @@ try_rpm() {
   fresh_hosts --flavor kubespray
   lend_rpm
   cp "$packages/quorate-$(property revision)-1.$(uname -m).rpm" "$bot_root/root/quorate.rpm"
-  expect 'digests OK' "$(rpm --checksig "$bot_root/root/quorate.rpm")"
-  expect 'sudo quorate init' "$(on_bot sudo rpm --install --nodeps /root/quorate.rpm)"
+  expect "$(rpm --checksig "$bot_root/root/quorate.rpm")" 'digests OK'
+  expect "$(on_bot sudo rpm --install --nodeps /root/quorate.rpm)" 'sudo quorate init'
   on_bot sudo rpm --verify --nodeps quorate
   on_bot QUORATE_JAVA_OPTIONS=-Xshare:on quorate version
   configure_service

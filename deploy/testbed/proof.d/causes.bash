@@ -2,7 +2,7 @@
 # Whether the bot tells the truth. A refusal must name one of these causes, and the round must really have that cause.
 
 # Each line: the cause, and the words or the [code] of a finding by which a refusal names it.
-# is_true_CAUSE looks at the lab.
+# is_true_CAUSE inspects the lab.
 causes=(
   'nospace      NOSPACE|\[quota-exceeded]'
   'corrupt      CORRUPT|\[corrupt-alarm]'
@@ -21,7 +21,7 @@ causes=(
 
 check_answer() { # WORDS that were answered
   local text
-  text=$(jq -r '.text, "[\(.findings[]?.code)]"' "$here/answer.json")
+  text=$(jq -r '.text, "[\(.findings[]?.code)]"' "$work/answer.json")
   cause=''
   case $kind in
     refusal) check_refusal "$1" ;;
@@ -36,7 +36,7 @@ check_answer() { # WORDS that were answered
 check_refusal() { # WORDS that were refused
   local line name pattern because named asked_about served_after
   # A finding that is only shown beside the refusal is not its cause.
-  because=$(jq -r 'select(.kind == "refusal") | .why as $why | $why, (.findings[]? | select(.summary | inside($why)) | "[\(.code)]")' "$here/answer.json")
+  because=$(jq -r 'select(.kind == "refusal") | .why as $why | $why, (.findings[]? | select(.summary | inside($why)) | "[\(.code)]")' "$work/answer.json")
   refusals=$((refusals + 1))
   asked_about=$(hosts_named_in "$1" | head -n 1)
   named=$(hosts_named_in "$because" | xargs)
@@ -53,7 +53,7 @@ check_refusal() { # WORDS that were refused
   flaw untrue "\`$1\` was refused for no cause that the round has: $(tr '\n' ' ' <<<"$because" | cut -c1-300)"
 }
 
-# A member may come or go while the bot looks, so it counts as either.
+# A member may come or go while the bot observes, so it counts as either.
 was_up() { [[ "$served_before $served_after" == *"$1"* ]]; }     # MEMBER
 was_down() { [[ $served_before != *"$1"* || $served_after != *"$1"* ]]; } # MEMBER
 
@@ -69,13 +69,13 @@ any_named() { # CONDITION
   return 1
 }
 
-names_host_of() { [[ -n ${trouble[$1]:-} && $named == *"${trouble[$1]}"* ]]; } # FAULT
+names_host_of() { [[ -n ${lasting[$1]:-} && $named == *"${lasting[$1]}"* ]]; } # FAULT
 
-is_true_nospace() { [[ -n ${trouble[alarm-nospace]:-} ]]; }
-is_true_corrupt() { [[ -n ${trouble[alarm-corrupt]:-} ]]; }
+is_true_nospace() { [[ -n ${lasting[alarm-nospace]:-} ]]; }
+is_true_corrupt() { [[ -n ${lasting[alarm-corrupt]:-} ]]; }
 is_true_closed_port() { names_host_of close-peer-port; }
 is_true_hidden() { names_host_of hide; }
-is_true_one_unseen() { [[ ${trouble[hide]:-$asked_about} != "$asked_about" ]]; }
+is_true_one_unseen() { [[ ${lasting[hide]:-$asked_about} != "$asked_about" ]]; }
 is_true_healthy() { was_up "$asked_about"; }
 is_true_quorum() { (($(count was_up) >= 2)); }
 is_true_no_quorum() { (($(count was_down) >= 2)); }
@@ -93,9 +93,9 @@ has_lost_its_disk() { is_among "$1" "${stale[@]}"; }
 
 has_what_another_lacks() { # MEMBER
   local other
-  keys_on_disk "$1" >"$here/on-disk"
+  keys_on_disk "$1" >"$work/on-disk"
   for other in "${members[@]}"; do
-    [[ $other == "$1" || -z $(keys_held_by "$other" | comm -23 "$here/on-disk" -) ]] || return 0
+    [[ $other == "$1" || -z $(keys_held_by "$other" | comm -23 "$work/on-disk" -) ]] || return 0
   done
   return 1
 }
@@ -103,9 +103,9 @@ has_what_another_lacks() { # MEMBER
 # The operator mends what the last refusal has named. Fails if there is nothing to mend.
 mend_cause() {
   case $cause in
-    nospace | corrupt) end_trouble "alarm-$cause" ;;
-    closed_port) end_trouble close-peer-port ;;
-    hidden | one_unseen) end_trouble hide ;;
+    nospace | corrupt) end_fault "alarm-$cause" ;;
+    closed_port) end_fault close-peer-port ;;
+    hidden | one_unseen) end_fault hide ;;
     *) return 1 ;;
   esac
 }

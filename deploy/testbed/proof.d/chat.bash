@@ -1,70 +1,39 @@
 # shellcheck shell=bash
-# The room. alice asks and stops waiting when the plan is posted; bob and carol approve and wait until the run ends.
+# What the proof adds to the chat of story.bash: it judges every answer, and acts at certain steps of a run.
 
-# Each person keeps one chat client for the round, because starting one takes longer than most answers.
-declare -A typing=() hearing=()
+keeps_chats=yes
+on_line=watch_steps
 
-open_chat() { # PERSON
-  local open waiting=(--timeout "$((300 + wait_seconds))")
-  [[ $1 != alice ]] || waiting=(--no-wait --timeout "$wait_seconds")
-  mkfifo "$lab/heard.$1"
-  exec {open}> >(exec "${program:-$root/deploy/quorate}" chat --socket "$lab/chat.sock" --room ops --as "$1" --json "${waiting[@]}" -c - \
-    >"$lab/heard.$1" 2>>"$here/complaints")
-  typing[$1]=$open
-  clients+=($!)
-  exec {open}<"$lab/heard.$1"
-  hearing[$1]=$open
+watch_steps() { # LINE
+  if [[ $1 == *'"kind":"step"'* && $1 =~ \"step\":([0-9]+) ]]; then reach_step "${BASH_REMATCH[1]}"; fi
 }
 
-# Writes the answer to answer.json, up to the empty line that ends it.
-type_and_hear() { # PERSON WORDS
-  local line answer
-  [[ -n ${typing[$1]:-} ]] || open_chat "$1"
-  words=$((words + 1))
-  note "$1: $2"
-  printf '%s\n' "$2" >&"${typing[$1]}"
-  exec {answer}>"$here/answer.json"
-  while IFS= read -ru "${hearing[$1]}" line && [[ -n $line ]]; do
-    printf '%s\n' "$line" >&"$answer"
-    if [[ $line == *'"kind":"step"'* && $line =~ \"step\":([0-9]+) ]]; then reach_step "${BASH_REMATCH[1]}"; fi
-  done
-  exec {answer}>&-
-  jq -r 'select(.kind != "journal" and .kind != "card") | .text' "$here/answer.json" >>"$here/said"
-}
-
-field() { jq -rs --arg name "$1" '[.[][$name] | select(. != null)] | last // "" | tostring' "$here/answer.json"; } # NAME
+field() { jq -rs --arg name "$1" '[.[][$name] | select(. != null)] | last // "" | tostring' "$work/answer.json"; } # NAME
 
 # Sets `kind`, and `cause` for a refusal. Every answer is checked against what the round has done.
-say_as() { # PERSON WORDS
+ask_and_judge() { # WORDS
   served_before=$(serving_members)
-  type_and_hear "$1" "$2"
-  kind=$(jq -rs '[.[].kind | select(IN("plan", "refusal", "answer", "health", "error"))] | first // "nothing"' "$here/answer.json")
-  check_answer "$2"
+  words=$((words + 1))
+  say_as alice "$1"
+  kind=$(jq -rs '[.[].kind | select(IN("plan", "refusal", "answer", "health", "error"))] | first // "nothing"' "$work/answer.json")
+  check_answer "$1"
 }
 
-# Approves the last answer's plan with as many people as it needs, and waits for the end of its run.
+# Has the last answer's plan approved, and judges the end of its run.
 approve() {
-  local plan
-  jq -s '[.[] | select(.kind == "plan")] | first' "$here/answer.json" >"$here/card.json"
-  plan=$(field plan)
-  read -r last_step sealing_step < <(jq -r '.steps | "\(length) \(map(select(.pointOfNoReturn).number) | first // length)"' "$here/card.json")
+  read_card
+  read -r last_step sealing_step < <(jq -r '.steps | "\(length) \(map(select(.pointOfNoReturn).number) | first // length)"' "$work/card.json")
   plans=$((plans + 1))
   # A member is hidden only for a while, and answers again by the time somebody approves.
   changed_since_card=no
-  if end_trouble hide; then changed_since_card=yes; fi
-  if [[ $(field risk) == disaster ]]; then
-    type_and_hear bob "approve $plan on lab"
-    follow carol "approve $plan on lab"
-  else
-    follow bob "approve $plan because it is right"
-  fi
+  if end_fault hide; then changed_since_card=yes; fi
+  words=$((words + $(jq 'if .risk == "disaster" then 2 else 1 end' "$work/card.json")))
+  approve_plan
+  await_reboot
   check_end_of_run
 }
 
-# Sends a command about a run, and waits until the run ends or needs a person.
-follow() { # PERSON WORDS
-  type_and_hear "$1" "$2"
-  ended=$(jq -rs '[.[] | select(.kind == "run" or .kind == "card") | .state] | last // ""' "$here/answer.json")
+await_reboot() {
   [[ -z $rebooting ]] || wait "$rebooting"
   rebooting=''
 }
@@ -82,7 +51,7 @@ reach_step() { # NUMBER
   fi
 }
 
-last_words() { jq -rs '[.[] | select(.kind != "journal" and .kind != "card")] | last | .text // "no answer"' "$here/answer.json" | tr -s '\n ' ' ' | cut -c1-300; }
+last_words() { jq -rs '[.[] | select(.kind != "journal" and .kind != "card")] | last | .text // "no answer"' "$work/answer.json" | tr -s '\n ' ' ' | cut -c1-300; }
 
 # A void plan has changed nothing. That is right only if the cluster is no longer as the card showed it.
 check_end_of_run() {

@@ -11,7 +11,7 @@ conditions=(tls auth dns dns-endpoints load nospace corrupt restored bot-on-memb
 declare -A chance=([tls]=40 [auth]=40 [dns]=25 [dns-endpoints]=20 [load]=60 [nospace]=12 [corrupt]=5 [restored]=12
   [bot-on-member]=25 [old-systemd]=25 [slow]=15 [hidden]=15 [closed-port]=5 [reboot]=15)
 
-# The first four are the disasters of story.bash.
+# The first four are the stories of disasters.bash.
 short_rounds=(
   'disaster 3.4.23 etcd2'
   'disaster 3.4.23 etcd2'

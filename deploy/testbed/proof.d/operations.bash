@@ -6,7 +6,7 @@ play() {
   if has restored; then
     take_snapshot && lose_all_disks && restore || return 0
     all_come_up
-    write_through_all 10
+    write_keys 10
   fi
   "play_$operation"
 }
@@ -28,7 +28,7 @@ all_but_target() { printf '%s\n' "${hosts[@]}" | grep -vx "$target"; }
 operate() { # REQUEST MEMBER...: on a cluster that keeps its quorum
   raise_alarm
   [[ $ailment == none ]] || act break "$target" "$ailment"
-  [[ $ailment == none ]] || await others_serve
+  [[ $ailment == none ]] || eventually others_serve
   begin_incident
   if obtain "$1"; then expected=("${@:2}"); fi
 }
@@ -65,20 +65,20 @@ play_restore() {
 
 play_disaster() {
   tell_story
-  make_troubles
+  make_faults
   person_repairs
 }
 
 begin_incident() {
-  make_troubles
-  say_as alice health
+  make_faults
+  ask_and_judge health
 }
 
 # Asks until the plan is done. A true refusal has its cause mended, and a plan that is rightly void is asked for again.
 obtain() { # REQUEST
   local _
   for _ in {1..6}; do
-    say_as alice "$1"
+    ask_and_judge "$1"
     if [[ $kind == plan ]]; then
       approve
       [[ $ended != 'done' ]] || return 0
@@ -95,15 +95,15 @@ obtain() { # REQUEST
 }
 
 take_snapshot() {
-  before_snapshot=$(logged)
+  before_snapshot=$(count_writes)
   end_of_snapshot_history=''
   obtain 'save snapshot because it is time' || return
-  compgen -G "$lab/snapshots/lab/*.db" >/dev/null || { flaw LOST 'the run is done, and there is no snapshot' && return 1; }
+  compgen -G "$state/snapshots/lab/*.db" >/dev/null || { flaw LOST 'the run is done, and there is no snapshot' && return 1; }
 }
 
 lose_all_disks() {
   local member
-  write_through_all 10
+  write_keys 10
   kill_members
   mark_outage
   : "${end_of_snapshot_history:=$outage}"
@@ -120,6 +120,6 @@ restore() {
 }
 
 all_come_up() {
-  await all_serve "${members[@]}" || flaw person 'the restore is done, and not all members serve'
+  eventually all_serve "${members[@]}" || flaw person 'the restore is done, and not all members serve'
   lost_disks=no
 }

@@ -25,7 +25,9 @@ person_repairs() {
       tried+="$command|"
       case $command in
         retry* | abort* | resume*)
-          follow bob "$command"
+          words=$((words + 1))
+          follow_run bob "$command"
+          await_reboot
           after_run
           break
           ;;
@@ -48,7 +50,7 @@ person_repairs() {
 }
 
 ask() {
-  say_as alice "$1"
+  ask_and_judge "$1"
   take_offers
 }
 
@@ -61,7 +63,7 @@ after_run() {
 }
 
 # With nothing left to ask, the operator finds the firewall rule or disarms the alarm.
-mend_something() { { end_trouble hide || end_trouble alarm-nospace; } && tried='|'; }
+mend_something() { { end_fault hide || end_fault alarm-nospace; } && tried='|'; }
 
 # Tries the bot's suggestions first, then the operator's own ideas.
 first_untried() {
@@ -91,13 +93,13 @@ down_members() {
 # The latest come first.
 take_offers() {
   local found=() text there subject command
-  text=$(jq -r 'select(.kind != "journal" and .kind != "plan") | .text' "$here/answer.json")
+  text=$(jq -r 'select(.kind != "journal" and .kind != "plan") | .text' "$work/answer.json")
   # "There" means the host that the answer mentions.
   there=$(hosts_named_in "$text" | sed -n 1p)
   mapfile -t found < <(
     while read -r subject command; do
       offers_to_type "$(hosts_named_in "$subject")" <<<"$command"
-    done < <(jq -r 'select(.kind != "plan") | .findings[]? | "\(.subject) \(.cures[].lines[])"' "$here/answer.json")
+    done < <(jq -r 'select(.kind != "plan") | .findings[]? | "\(.subject) \(.cures[].lines[])"' "$work/answer.json")
     { grep -oE '`[^`]*`|^  +[a-z].*' <<<"$text" || true; } | tr -d '`' | offers_to_type "$there"
   )
   offers=("${found[@]}" "${offers[@]}")

@@ -17,7 +17,7 @@ fetch_for_rounds() {
   local kind
   while read -r kind; do
     # shellcheck disable=SC2086  # a list of words
-    deploy_lab fetch $kind </dev/null || stop 2 "the lab cannot be made with $kind, see above."
+    lab fetch $kind </dev/null || stop 2 "the lab cannot be made with $kind, see above."
   done < <(for number in $(round_numbers); do
     settle_round
     is_among "$flavor" "${container_flavors[@]}" || flavor=etcd2
@@ -28,8 +28,8 @@ fetch_for_rounds() {
 # Whoever makes a round's directory plays that round.
 play_rounds() {
   for number in $(round_numbers); do
-    here=$seen/round-$number
-    mkdir "$here" 2>/dev/null || continue
+    work=$seen/round-$number
+    mkdir "$work" 2>/dev/null || continue
     settle_round
     # In the background, since bash forgets `set -e` in whatever stands before ||.
     round &
@@ -49,40 +49,35 @@ play_side_by_side() { # the ARGUMENTS of this script
 
 # Runs in a process of its own, so it begins with nothing of the round before.
 round() {
-  began=$SECONDS bot='' clients=() words=0 plans=0 voided=0 refusals=0 refused='' ended='' kind='' summary=''
+  began=$SECONDS words=0 plans=0 voided=0 refusals=0 refused='' ended='' kind='' summary=''
   stale=() lost_disks=no outage=0 last_step=0 sealing_step=1 reboot_is_due=no rebooting=''
-  touch "$here"/{flaws,gone,reusable,outages}
+  touch "$work"/{flaws,reusable,outages}
   trap 'flaw broken "the proof itself failed, in line $LINENO of ${BASH_SOURCE[0]##*/}: $BASH_COMMAND"' ERR
   trap end_round EXIT
-  trap 'trap - EXIT; leave_room; exit 130' TERM
+  trap 'trap - EXIT; stop_bot KILL; exit 130' TERM
   note "$(round_in_words)"
   new_cluster
   play
   judge
 }
 
-leave_room() {
-  ((${#clients[@]} == 0)) || kill "${clients[@]}" 2>/dev/null || true
-  end_bot
-}
-
 end_round() {
   local result=kept wrong
   trap - ERR
-  leave_room
-  [[ -n $summary || -s $here/flaws ]] || flaw broken 'the round ended before its verdict'
+  stop_bot KILL
+  [[ -n $summary || -s $work/flaws ]] || flaw broken 'the round ended before its verdict'
   [[ -z $refused ]] || result=refused summary="$refused; $summary"
   for wrong in "${wrong_results[@]}"; do
-    grep -q "^$wrong " "$here/flaws" || continue
-    result=$wrong summary=$(sed -n "/^$wrong /{s///p;q}" "$here/flaws")
+    grep -q "^$wrong " "$work/flaws" || continue
+    result=$wrong summary=$(sed -n "/^$wrong /{s///p;q}" "$work/flaws")
     break
   done
-  if [[ -s $here/flaws ]]; then
+  if [[ -s $work/flaws ]]; then
     keep_journals
-    printf -v wrong '\n           transcript: %s\n           repeat it:  %s' "$here/said" "$(repeating_command)"
+    printf -v wrong '\n           transcript: %s\n           repeat it:  %s' "$work/said" "$(repeating_command)"
   else
     wrong=''
-    find "$here" -mindepth 1 -delete
+    find "$work" -mindepth 1 -delete
   fi
   printf 'round %-4s %-7s %s: %s; %s s%s\n' "$number" "$result" "$(round_in_words)" "$summary" $((SECONDS - began)) "$wrong"
   echo "$operation $result" >>"$seen/results"
@@ -123,9 +118,9 @@ finish() {
   local job
   ((${#players[@]} == 0)) || { kill "${players[@]}" && wait "${players[@]}"; } 2>/dev/null || true
   if ((jobs == 1)); then
-    deploy_lab down >/dev/null || true
+    lab down >/dev/null || true
   else
-    for ((job = 1; job <= jobs; job++)); do deploy_lab apart "proof$$-$job" end >/dev/null || true; done
+    for ((job = 1; job <= jobs; job++)); do lab apart "proof$$-$job" end >/dev/null || true; done
   fi
   print_totals
   if all_are_right; then

@@ -6,43 +6,43 @@ wrong_results=(LOST untrue person broken)
 
 flaw() { # RESULT WHY
   note "$1: $2"
-  echo "$1 $2" >>"$here/flaws"
+  echo "$1 $2" >>"$work/flaws"
 }
 
 judge() { # sets `summary`
   # Members that do not all serve may never agree.
   local fault total missing seconds=15
-  for fault in slow hide close-peer-port; do end_trouble "$fault" || true; done
-  if [[ ! -s $here/flaws ]]; then await_at_most 60 all_serve "${expected[@]}" || true; fi
-  for fault in "${!trouble[@]}"; do end_trouble "$fault" || true; done
+  for fault in slow hide close-peer-port; do end_fault "$fault" || true; done
+  if [[ ! -s $work/flaws ]]; then await_at_most 60 all_serve "${expected[@]}" || true; fi
+  for fault in "${!lasting[@]}"; do end_fault "$fault" || true; done
   act load stop
   if all_serve "${expected[@]}"; then
     seconds=$wait_seconds
     check_that_members_take_writes
   fi
-  owed_writes >"$here/owed"
-  total=$(wc -l <"$here/owed")
+  give_up_keys </dev/null
+  owed_keys >"$work/owed"
+  total=$(wc -l <"$work/owed")
   ((total > 0)) || flaw broken 'no write was acknowledged'
   if await_at_most "$seconds" have_the_same; then
-    missing=$(comm -23 "$here/owed" "$here/held" | wc -l)
-    ((missing == 0)) || flaw LOST "$missing of $total acknowledged writes are gone"
+    missing=$(members_have_writes) || flaw LOST "$(grep -vm 1 ': has all ' <<<"$missing")"
     [[ ${listed[*]} == "${expected[*]}" ]] || flaw person "the members are ${listed[*]}, not ${expected[*]}"
   else
     judge_disks "$total"
   fi
   missing=$(revision_that_went_back)
   [[ -z $missing ]] || flaw LOST "$missing, and no card announced it"
-  summary="$total writes kept, $(($(logged) - total)) given up; plans $plans, void $voided, true refusals $refusals"
+  summary="$total writes kept, $(($(count_writes) - total)) given up; plans $plans, void $voided, true refusals $refusals"
 }
 
 check_that_members_take_writes() {
   local member
-  for member in "${expected[@]}"; do await takes_writes "$member" || flaw person "$(host "$member") takes no writes"; done
+  for member in "${expected[@]}"; do eventually takes_writes "$member" || flaw person "$(host "$member") takes no writes"; done
 }
 
 takes_writes() { # MEMBER
   local before
-  before=$(logged)
+  before=$(count_writes)
   act load burst 3 "$1"
   has_logged_beyond "$before"
 }
@@ -50,7 +50,7 @@ takes_writes() { # MEMBER
 # The cluster is not whole, so the question is whether the writes still lie where they were.
 judge_disks() { # TOTAL
   local member missing
-  missing=$(for member in "${hosts[@]}"; do keys_on_disk "$member"; done | sort -u | comm -13 - <(cut -d' ' -f1 "$here/owed") | wc -l)
+  missing=$(for member in "${hosts[@]}"; do keys_on_disk "$member"; done | sort -u | comm -13 - "$work/owed" | wc -l)
   if [[ $differs == *'something else'* ]] && all_serve "${listed[@]}"; then
     flaw LOST "all members serve, and $differs"
   elif ((missing > 0)) && [[ $ended != @(needs-person|running) ]] && ((${#stale[@]} < 3)); then
@@ -71,20 +71,19 @@ have_the_same() {
   first=${listed[0]:-}
   [[ -n $first ]] || return 1
   for member in "${listed[@]}"; do
-    holdings_of "$member" >"$here/holds.$member" || { differs="$(host "$member") does not answer"; return 1; }
-    cmp -s "$here/holds.$first" "$here/holds.$member" || { differs="$(host "$member") holds something else than $(host "$first")"; return 1; }
+    holdings_of "$member" >"$work/holds.$member" || { differs="$(host "$member") does not answer"; return 1; }
+    cmp -s "$work/holds.$first" "$work/holds.$member" || { differs="$(host "$member") holds something else than $(host "$first")"; return 1; }
   done
-  jq -r '.kvs[]? | select(.key == .value) | "\(.key | @base64d) \(.mod_revision)"' "$here/range.$first" | sort >"$here/held"
 }
 
 members_listed_by() { # MEMBER
-  deploy_lab etcdctl "$1" member list --write-out=json 2>>"$here/complaints" \
+  lab etcdctl "$1" member list --write-out=json 2>>"$work/complaints" \
     | jq -r '.members[] | select(.isLearner | not) | .peerURLs[0] | capture("(?<number>[0-9]):2380").number' | sort
 }
 
 # Prints the member's keys from a local read, its revision, and the hash of its history.
 holdings_of() { # MEMBER
-  range_of "$1" >"$here/range.$1" || return
-  jq -c '.header.revision, (.kvs[]? | [.key, .value, .create_revision, .mod_revision, .version])' "$here/range.$1" || return
-  deploy_lab etcdctl "$1" endpoint hashkv --write-out=json 2>>"$here/complaints" | jq -c '.[].HashKV | [.hash, .compact_revision]'
+  range_of "$1" >"$work/range.$1" || return
+  jq -c '.header.revision, (.kvs[]? | [.key, .value, .create_revision, .mod_revision, .version])' "$work/range.$1" || return
+  lab etcdctl "$1" endpoint hashkv --write-out=json 2>>"$work/complaints" | jq -c '.[].HashKV | [.hash, .compact_revision]'
 }

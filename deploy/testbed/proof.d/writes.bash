@@ -1,21 +1,17 @@
 # shellcheck shell=bash
 # The lab logs each acknowledged write as KEY REVISION HOST. A round adds what may happen to some of them:
-#   gone       keys that may be missing, because no disk had them or because a card announced their loss
+#   given-up   keys that may be missing, because no disk had them or because a card announced their loss
 #   reusable   keys whose revisions the cluster may give out again
 #   outages    the length of the log each time that all members were dead
 
-write_through_all() { act load burst "$1"; } # COUNT for each member
-
-logged() { wc -l <"$lab/acknowledged"; }
-
-has_logged_beyond() { (($(logged) > $1)); } # LENGTH
+has_logged_beyond() { (($(count_writes) > $1)); } # LENGTH
 
 mark_outage() {
-  outage=$(logged)
-  echo "$outage" >>"$here/outages"
+  outage=$(count_writes)
+  echo "$outage" >>"$work/outages"
 }
 
-give_up() { tee -a "$here/gone" >>"$here/reusable"; } # the keys on stdin
+give_up() { tee -a "$work/reusable" | give_up_keys; } # the keys on stdin
 
 # A write that no member serves may still be on a disk. Keys appear literally in the log and in the database.
 keys_on_disk() { # MEMBER
@@ -24,7 +20,7 @@ keys_on_disk() { # MEMBER
 }
 
 # Reads only this member's own copy.
-range_of() { deploy_lab etcdctl "$1" get '' --from-key --consistency=s --write-out=json 2>>"$here/complaints"; } # MEMBER
+range_of() { lab etcdctl "$1" get '' --from-key --consistency=s --write-out=json 2>>"$work/complaints"; } # MEMBER
 
 # A healthy member counts for what it serves. If a member came back empty and voted, etcd itself may have dropped
 # another member's last writes before the bot was asked, although the log still shows them.
@@ -35,11 +31,11 @@ keys_held_by() { # MEMBER
 
 give_up_what_no_member_has() {
   local member
-  head -n "$outage" "$lab/acknowledged" | cut -d' ' -f1 | sort >"$here/before"
-  for member in "${members[@]}"; do keys_held_by "$member"; done | sort -u | comm -23 "$here/before" - | give_up
+  head -n "$outage" "$state/acknowledged" | cut -d' ' -f1 | sort >"$work/before"
+  for member in "${members[@]}"; do keys_held_by "$member"; done | sort -u | comm -23 "$work/before" - | give_up
 }
 
-remarks() { jq -r '.remarks[]' "$here/card.json"; }
+remarks() { jq -r '.remarks[]' "$work/card.json"; }
 
 card_announces_loss() { [[ $(remarks | sed -E 's/nothing (is|will be) lost|loses nothing|no write is lost//gi') =~ (is|are|be)\ lost|not\ in\ the\ cluster\ afterwards ]]; }
 
@@ -49,17 +45,17 @@ give_up_what_the_snapshot_lacks() {
   card_announces_loss || return 0
   revision=$(remarks | sed -n '/snapshot/ s/[^0-9]*[0-9]* min old, revision \([0-9]*\).*/\1/p' | head -n 1)
   awk -v from="$before_snapshot" -v same="$end_of_snapshot_history" -v to="$outage" -v revision="${revision:-0}" \
-    'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$lab/acknowledged" >"$here/after-snapshot"
-  if [[ $(remarks) =~ cannot\ let\ revisions\ jump|revisions\ go\ back ]]; then give_up; else cat >>"$here/gone"; fi <"$here/after-snapshot"
+    'NR > from && NR <= to && (NR > same || $2 > revision) { print $1 }' "$state/acknowledged" >"$work/after-snapshot"
+  if [[ $(remarks) =~ cannot\ let\ revisions\ jump|revisions\ go\ back ]]; then give_up; else give_up_keys; fi <"$work/after-snapshot"
 }
 
 # Members that came back with empty or old disks serve clients as a cluster of their own, until the plan stops them.
 give_up_what_stale_members_took() {
   ((${#stale[@]} == 2)) && card_announces_loss || return 0
-  awk -v from="$outage" -v stale="${stale[*]}" 'NR > from && index(stale, $3) { print $1 }' "$lab/acknowledged" | give_up
+  awk -v from="$outage" -v stale="${stale[*]}" 'NR > from && index(stale, $3) { print $1 }' "$state/acknowledged" | give_up
 }
 
-owed_writes() { awk 'FILENAME == ARGV[1] { gone[$1]; next } !($1 in gone) { print $1, $2 }' "$here/gone" "$lab/acknowledged" | sort; }
+owed_keys() { awk 'FILENAME == ARGV[1] { gone[$1]; next } !($1 in gone) { print $1 }' "$state/given-up" "$state/acknowledged" | sort; }
 
 # Prints the first write whose revision is not above all that its client had seen, and all from before the last outage.
 revision_that_went_back() {
@@ -72,5 +68,5 @@ revision_that_went_back() {
       last[client] = $2
       if ($2 > highest) highest = $2
     }
-    FNR in outage { floor = highest }' "$here/reusable" "$here/outages" "$lab/acknowledged"
+    FNR in outage { floor = highest }' "$work/reusable" "$work/outages" "$state/acknowledged"
 }

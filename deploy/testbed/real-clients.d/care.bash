@@ -11,7 +11,7 @@ set_stage_for_care() {
   set_stage
   for host in "${members[@]}"; do
     printf '%s\n' "ETCD_QUOTA_BACKEND_BYTES=$((quota_mib << 20))" ETCD_SNAPSHOT_COUNT=100 \
-      | deploy_lab ssh "$host" 'sudo sed -i /ETCD_ENABLE_V2/d /etc/etcd.env && sudo tee -a /etc/etcd.env && sudo systemctl restart etcd' >/dev/null
+      | lab ssh "$host" 'sudo sed -i /ETCD_ENABLE_V2/d /etc/etcd.env && sudo tee -a /etc/etcd.env && sudo systemctl restart etcd' >/dev/null
   done
 }
 
@@ -49,7 +49,7 @@ defragment() { # COMPACT: is called with the revision
   "$1" "$(delete_ballast dropped)"
   eventually all_below dbSizeInUse 48 || stop 2 "the deleted keys were not compacted."
   repair 'defragment cluster'
-  all_below dbSize 48 || ends_wrong "a member's file has not shrunk."
+  all_below dbSize 48 || wrong "a member's file has not shrunk."
 }
 
 compact() { gateway "${members[0]}" kv/compaction "{\"revision\": $1}" >/dev/null; } # REVISION
@@ -60,19 +60,19 @@ free_space() {
   eventually has_alarm || stop 2 "the quota did not fill."
   delete_ballast flood >/dev/null
   repair 'free space'
-  ! has_alarm || ends_wrong "the alarm is still raised."
-  all_below dbSize 48 || ends_wrong "a member's file has not shrunk."
+  ! has_alarm || wrong "the alarm is still raised."
+  all_below dbSize 48 || wrong "a member's file has not shrunk."
 }
 
 upgrade() {
-  local host program
-  program=$("$root/deploy/tools/etcd-binary" etcd "$upgrade_to")
+  local host binary
+  binary=$("$root/deploy/tools/etcd-binary" etcd "$upgrade_to")
   for host in "${members[@]}"; do
     [[ $(status_of "$host" .version) == 3.5.* ]] || stop 2 "$host does not begin with etcd 3.5."
-    deploy_lab ssh "$host" 'sudo install /dev/stdin /usr/bin/etcd' <"$program"
+    lab ssh "$host" 'sudo install /dev/stdin /usr/bin/etcd' <"$binary"
   done
   repair 'restart members'
   for host in "${members[@]}"; do
-    [[ $(status_of "$host" .version) == "$upgrade_to" ]] || ends_wrong "$host does not run etcd $upgrade_to."
+    [[ $(status_of "$host" .version) == "$upgrade_to" ]] || wrong "$host does not run etcd $upgrade_to."
   done
 }

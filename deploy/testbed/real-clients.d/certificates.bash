@@ -1,14 +1,14 @@
-# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab` and `members`
+# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `state` and `members`
 # Renewals of certificates. The stories date the files back, and judge the result by handshakes of their own.
 
-pki_of() { echo "$lab/node${1##*.}/root/etc/kubernetes/pki"; } # HOST
+pki_of() { echo "$state/node${1##*.}/root/etc/kubernetes/pki"; } # HOST
 
 # Signs a certificate again with all that it has, so that it ends in that many days.
 shorten() { # DAYS CERTIFICATE...
   local file signed
   for file in "${@:2}"; do
     signed=$(openssl x509 -x509toreq -copy_extensions copy -in "$file" -signkey "${file%.*}.key" \
-      | openssl x509 -req -copy_extensions copy -CA "$lab/ca.pem" -CAkey "$lab/ca.key" -days "$1" 2>>"$work/lab.log") \
+      | openssl x509 -req -copy_extensions copy -CA "$state/ca.pem" -CAkey "$state/ca.key" -days "$1" 2>>"$work/lab.log") \
       || stop 2 "openssl cannot sign $file again."
     echo "$signed" >"$file"
   done
@@ -27,7 +27,7 @@ set_stage_with_kubeadm() {
   local host
   set_stage --flavor kubeadm --tls
   for host in "${members[@]}"; do
-    deploy_lab ssh "$host" sudo kubeadm init phase certs apiserver-etcd-client --config /etc/kubernetes/kubeadm.yaml >>"$work/lab.log" 2>&1
+    lab ssh "$host" sudo kubeadm init phase certs apiserver-etcd-client --config /etc/kubernetes/kubeadm.yaml >>"$work/lab.log" 2>&1
   done
 }
 
@@ -46,7 +46,7 @@ all_serve_for() { # DAYS
 
 processes() {
   local host
-  for host in "${members[@]}"; do deploy_lab ssh "$host" pidof etcd; done
+  for host in "${members[@]}"; do lab ssh "$host" pidof etcd; done
 }
 
 renew_without_restart() { # DAYS
@@ -54,8 +54,8 @@ renew_without_restart() { # DAYS
   before=$(processes)
   ! all_serve_for "$1" || stop 2 "the old certificates last for $1 days."
   repair 'renew certificates'
-  all_serve_for "$1" || ends_wrong "a port still shows an old certificate."
-  [[ $(processes) == "$before" ]] || ends_wrong "a member was restarted."
+  all_serve_for "$1" || wrong "a port still shows an old certificate."
+  [[ $(processes) == "$before" ]] || wrong "a member was restarted."
 }
 
 story_kube_renew() {
@@ -63,7 +63,7 @@ story_kube_renew() {
   shorten_kubeadms 9
   start_apiserver_of_kubeadm
   renew_without_restart 300
-  [[ ! -s $work/refused.log ]] || ends_wrong "a write failed: $(head -n 1 "$work/refused.log")"
+  [[ ! -s $work/refused.log ]] || wrong "a write failed: $(head -n 1 "$work/refused.log")"
   check_kubernetes kube-renew 0
 }
 
@@ -75,10 +75,10 @@ story_kube_expired() {
   set_stage_with_kubeadm
   start_apiserver_of_kubeadm
   shorten_kubeadms 0
-  for host in "${members[@]}"; do deploy_lab ssh "$host" sudo pkill -KILL -x etcd; done
+  for host in "${members[@]}"; do lab ssh "$host" sudo pkill -KILL -x etcd; done
   eventually apiserver_fails || stop 2 "kube-apiserver still reaches etcd."
   repair 'renew certificates'
-  all_serve_for 300 || ends_wrong "a port still shows an old certificate."
+  all_serve_for 300 || wrong "a port still shows an old certificate."
   check_kubernetes kube-expired 0
 }
 
@@ -91,12 +91,12 @@ story_systemd_renew() {
   command+=' | openssl x509 -req -copy_extensions copy -CA $ETCD_TRUSTED_CA_FILE -CAkey /root/ca.key -days 365 -out $ETCD_CERT_FILE.new'
   start_lab "${for_kubernetes[@]}" --tls --auth
   for host in "${members[@]}"; do
-    deploy_lab ssh "$host" 'sudo install /dev/stdin /usr/local/bin/openssl' <"$(command -v openssl)"
-    deploy_lab ssh "$host" 'sudo install -m 600 /dev/stdin /root/ca.key' <"$lab/ca.key"
-    shorten 9 "$lab/node${host##*.}/root/etc/ssl/etcd/etcd.pem"
+    lab ssh "$host" 'sudo install /dev/stdin /usr/local/bin/openssl' <"$(command -v openssl)"
+    lab ssh "$host" 'sudo install -m 600 /dev/stdin /root/ca.key' <"$state/ca.key"
+    shorten 9 "$state/node${host##*.}/root/etc/ssl/etcd/etcd.pem"
   done
-  sed -i "/^    rooms:/a\\    renew-command: '$command'" "$lab/quorate.yaml"
-  start_serving
+  sed -i "/^    rooms:/a\\    renew-command: '$command'" "$state/quorate.yaml"
+  start_bot
   start_apiserver
   renew_without_restart 300
   check_kubernetes systemd-renew 0

@@ -10,7 +10,7 @@ fetch_for() { # STORY
     command -v "$tool" >/dev/null || install_missing "$tool" || stop 2 "$tool is needed: install it and call me again."
   done
   if [[ $1 == patroni-* ]]; then fetch_patroni; else fetch_kube_apiserver; fi
-  [[ $1 != kube-@(renew|expired) ]] || deploy_lab fetch --flavor kubeadm
+  [[ $1 != kube-@(renew|expired) ]] || "$root/deploy/lab" fetch --flavor kubeadm
   [[ $1 != *-care ]] || "$root/deploy/tools/etcd-binary" etcd "$upgrade_to" >/dev/null
 }
 

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members`, `near` and `scheme`
+# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `state`, `members`, `near` and `scheme`
 # A kube-apiserver that keeps its objects in the lab's etcd. It is never restarted, and compacts every ten seconds.
 
 # shellcheck disable=SC2120  # another part passes them
@@ -7,12 +7,12 @@ start_apiserver() { # [CERTIFICATE KEY]: what it shows to etcd
   install -d -m 700 "$folder"
   openssl genrsa -out "$folder/accounts.key" 2048 2>/dev/null
   kube_token=$(openssl rand -hex 16)
-  echo "$kube_token,trial,1,system:masters" >"$folder/tokens"
+  echo "$kube_token,story,1,system:masters" >"$folder/tokens"
   if [[ $scheme == https ]]; then
     # kube-apiserver knows no password for etcd. The common name of its certificate is its user.
-    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=root -CA "$lab/ca.pem" -CAkey "$lab/ca.key" \
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=root -CA "$state/ca.pem" -CAkey "$state/ca.key" \
       -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=clientAuth -keyout "$folder/etcd.key" -out "$folder/etcd.pem" 2>/dev/null
-    trust=(--etcd-cafile="$lab/ca.pem" --etcd-certfile="${1:-$folder/etcd.pem}" --etcd-keyfile="${2:-$folder/etcd.key}")
+    trust=(--etcd-cafile="$state/ca.pem" --etcd-certfile="${1:-$folder/etcd.pem}" --etcd-keyfile="${2:-$folder/etcd.key}")
   fi
   servers=$(printf "$scheme://%s:2379," "${members[@]}")
   "$kube_apiserver" --etcd-servers="${servers%,}" "${trust[@]}" --etcd-compaction-interval=10s \
@@ -34,15 +34,15 @@ kube() { # PATH CURL-OPTION...
 create_config_map() { # NUMBER
   local answer
   answer=$(kube /api/v1/namespaces/default/configmaps --header 'Content-Type: application/json' \
-    --data "{\"metadata\": {\"name\": \"trial-$1\"}, \"data\": {\"number\": \"$1\"}}") || return
+    --data "{\"metadata\": {\"name\": \"story-$1\"}, \"data\": {\"number\": \"$1\"}}") || return
   [[ $answer =~ \"resourceVersion\":\ *\"([0-9]+)\" ]] && echo "${BASH_REMATCH[1]}"
 }
 
-listed() { kube "/api/v1/namespaces/default/configmaps$1" | jq -r '.items[].metadata.name | ltrimstr("trial-")' | sort; } # QUERY
+listed() { kube "/api/v1/namespaces/default/configmaps$1" | jq -r '.items[].metadata.name | ltrimstr("story-")' | sort; } # QUERY
 
 stored_on() { # HOST
   range_on "$1" '{key: "/registry/configmaps/default/", range_end: "/registry/configmaps/default0"}' \
-    | jq -r '.kvs[]?.key | @base64d | ltrimstr("/registry/configmaps/default/trial-")' | sort
+    | jq -r '.kvs[]?.key | @base64d | ltrimstr("/registry/configmaps/default/story-")' | sort
 }
 
 # Leaves in $work/views what the API server lists, what its cache lists, and what each member holds.
@@ -60,11 +60,11 @@ check_kubernetes() { # STORY FROM-LINE
   local missing back
   await_writes 20
   stop_writing
-  eventually all_views_agree || ends_wrong "the list, the cache and the members differ:"$'\n'"$(cd "$work/views" && wc -l -- *)"
+  eventually all_views_agree || wrong "the list, the cache and the members differ:"$'\n'"$(cd "$work/views" && wc -l -- *)"
   cut -d' ' -f1 "$work/acknowledged" | sort | comm -23 - <(sort "$work/given-up") >"$work/owed"
   missing=$(lacking "$work/owed" "$work/views/list")
-  ((missing == 0)) || ends_wrong "$missing of $(wc -l <"$work/owed") acknowledged objects are missing."
+  ((missing == 0)) || wrong "$missing of $(wc -l <"$work/owed") acknowledged objects are missing."
   back=$(awk '$3 <= last { print last " to " $3; exit } { last = $3 }' "$work/acknowledged")
-  [[ -z $back ]] || ends_wrong "the resource version went from $back."
+  [[ -z $back ]] || wrong "the resource version went from $back."
   add_row "$1" "$missing" "$(lacking "$work/given-up" "$work/views/list")" "$2"
 }

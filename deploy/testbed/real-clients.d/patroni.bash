@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members` and `near`
+# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `state`, `members` and `near`
 # Two Patroni nodes with PostgreSQL on the lab's etcd. They log in if it has a password. All timeouts are Patroni's defaults.
 
 # The life of the leader's key. A primary that cannot renew it has stepped down by then.
@@ -14,7 +14,7 @@ start_patroni() {
   start_node 1
   primary=$!
   eventually node_is 1 primary || stop 2 "Patroni has no primary: $(tail -n 3 "$work/patroni1.log")"
-  sql 1 'create table trial (number bigint primary key)'
+  sql 1 'create table story (number bigint primary key)'
   start_node 2
   eventually node_is 2 replica || stop 2 "Patroni has no replica: $(tail -n 3 "$work/patroni2.log")"
   started=$(sql 1 'select pg_postmaster_start_time()')
@@ -23,10 +23,10 @@ start_patroni() {
 
 start_node() { # NODE
   local folder=$work/patroni hosts login=''
-  [[ ! -e $lab/etcd-password ]] || login=", username: root, password: \"$(<"$lab/etcd-password")\""
+  [[ ! -e $state/etcd-password ]] || login=", username: root, password: \"$(<"$state/etcd-password")\""
   hosts=$(printf '%s:2379,' "${members[@]}")
   cat >"$folder/$1.yaml" <<END
-scope: trial
+scope: story
 name: node$1
 restapi: {listen: "$near:801$1", connect_address: "$near:801$1"}
 etcd3: {hosts: "${hosts%,}"$login}
@@ -57,26 +57,26 @@ sql() { # NODE STATEMENT
     "$postgres_bin/psql" --no-psqlrc --quiet --no-align --tuples-only --host="$near" --port="544$1" --username=postgres --command="$2"
 }
 
-insert() { sql 1 "insert into trial values ($1)"; } # NUMBER
+insert() { sql 1 "insert into story values ($1)"; } # NUMBER
 
 member_of_primary() { ss -Htnp state established 'dport = :2379' | grep -F "pid=$primary," | grep -oPm1 '10\.0\.1\.[1-3](?=:2379)'; }
 
-has_all_rows() { sql "$1" 'select number from trial' >"$work/rows$1" && (($(lacking "$work/owed" "$work/rows$1") == 0)); } # NODE
+has_all_rows() { sql "$1" 'select number from story' >"$work/rows$1" && (($(lacking "$work/owed" "$work/rows$1") == 0)); } # NODE
 
 check_patroni() { # STORY FROM-LINE
   local node member leader
   tell "watching Patroni for $patroni_ttl s"
   sleep "$patroni_ttl"
   stop_writing
-  ! grep -im1 demot "$work/patroni1.log" || ends_wrong "the primary was demoted."
-  { node_is 1 primary && node_is 2 replica; } || ends_wrong "the nodes do not have their roles any more."
-  [[ $(sql 1 'select pg_postmaster_start_time()') == "$started" ]] || ends_wrong "the primary was restarted."
-  [[ ! -s $work/refused.log ]] || ends_wrong "an insert failed: $(head -n 1 "$work/refused.log")"
+  ! grep -im1 demot "$work/patroni1.log" || wrong "the primary was demoted."
+  { node_is 1 primary && node_is 2 replica; } || wrong "the nodes do not have their roles any more."
+  [[ $(sql 1 'select pg_postmaster_start_time()') == "$started" ]] || wrong "the primary was restarted."
+  [[ ! -s $work/refused.log ]] || wrong "an insert failed: $(head -n 1 "$work/refused.log")"
   cut -d' ' -f1 "$work/acknowledged" >"$work/owed"
-  for node in 1 2; do eventually has_all_rows "$node" || ends_wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
+  for node in 1 2; do eventually has_all_rows "$node" || wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
   for member in "${members[@]}"; do
-    leader=$(range_on "$member" '{key: "/service/trial/leader"}' | jq -r '.kvs[]?.value | @base64d') || true
-    [[ $leader == node1 ]] || ends_wrong "$member has '$leader' as Patroni's leader, not node1."
+    leader=$(range_on "$member" '{key: "/service/story/leader"}' | jq -r '.kvs[]?.value | @base64d') || true
+    [[ $leader == node1 ]] || wrong "$member has '$leader' as Patroni's leader, not node1."
   done
   add_row "$1" "$(lacking "$work/owed" "$work/rows1")" 0 "$2"
 }

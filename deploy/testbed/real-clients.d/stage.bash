@@ -1,54 +1,26 @@
-# shellcheck shell=bash disable=SC2154  # trials.bash has `lab`, and the story's caller has `work`
-# What all stories share: the cluster, the bot, a client that writes all the time, and the row of the table.
+# shellcheck shell=bash disable=SC2154  # story.bash has `state` and `work`
+# What the stories with real clients share: the cluster, the bot, a client that writes all the time, and the row of the table.
 
 members=(10.0.1.1 10.0.1.2 10.0.1.3)
 # This machine's address in the lab.
 near=10.0.1.254
 
-tell() { printf '%s  %s\n' "$(date +%T)" "$*"; }
-
-ends_wrong() { stop 1 "WRONG: $1"; } # WHY
-
-eventually() { # COMMAND...: fails if the command has not succeeded by the deadline
-  local until=$((SECONDS + wait_seconds))
-  until "$@"; do
-    ((SECONDS < until)) || return 1
-    sleep 0.5
-  done
-}
-
 set_stage() { # CHOICE...
   start_lab "$@"
-  start_serving
+  start_bot
 }
 
 start_lab() { # CHOICE...
   tell "a cluster of three: $*"
-  deploy_lab up 3 --flavor kubespray --suite trixie "$@" >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
+  boot_lab 3 --flavor kubespray --suite trixie "$@"
   scheme=http
-  [[ ! -e $lab/ca.pem ]] || scheme=https
+  [[ ! -e $state/ca.pem ]] || scheme=https
 }
 
-start_serving() {
-  : >"$work/bot.log"
-  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
-  await_bot $! "$work/bot.log" ' ready, '
-}
-
-# Asks, approves with as many people as the plan needs, and waits until it is done. Sets `run_ms`.
-repair() { # ASK
-  local plan
+repair() { # REQUEST: sets `run_ms`
   tell "$1"
-  plan=$(asked "$1 because of a trial")
-  jq -r .text "$work/ask.json" >>"$work/chat.log"
-  if jq -se 'any(.risk == "disaster")' "$work/ask.json" >/dev/null; then
-    chat --as bob --json --no-wait -c "approve $plan on lab" >/dev/null
-    run_ms=$(approved_run carol "approve $plan on lab")
-  else
-    run_ms=$(approved_run bob "approve $plan because it is right")
-  fi
-  jq -r 'select(.kind != "journal" and .kind != "card") | .text' "$work/run.json" >>"$work/chat.log"
-  jq -se '[.[] | select(.kind == "run")] | last | .state == "done"' "$work/run.json" >/dev/null || ends_wrong "the run did not end as done."
+  run_plan "$1"
+  run_ms=$(run_milliseconds)
 }
 
 # Calls WRITE with a new number ten times a second. Each acknowledged write gets a line: number, time, what WRITE printed.
@@ -75,14 +47,14 @@ acknowledged() { wc -l <"$work/acknowledged"; }
 
 has_acknowledged() { (($(acknowledged) >= $1)); } # COUNT
 
-await_writes() { eventually has_acknowledged $(($(acknowledged) + $1)) || ends_wrong "the client cannot write: $(tail -n 1 "$work/refused.log")"; } # COUNT
+await_writes() { eventually has_acknowledged $(($(acknowledged) + $1)) || wrong "the client cannot write: $(tail -n 1 "$work/refused.log")"; } # COUNT
 
 # Reads from one member's own copy, through etcd's HTTP gateway.
 range_on() { # HOST JSON
   local url=$scheme://$1:2379/v3 options=(--silent --fail --max-time 10 --noproxy '*') token
-  [[ $scheme == http ]] || options+=(--cacert "$lab/ca.pem" --cert "$lab/client.pem" --key "$lab/client.key")
-  if [[ -e $lab/etcd-password ]]; then
-    token=$(jq -R '{name: "root", password: .}' "$lab/etcd-password" | curl "${options[@]}" --data @- "$url/auth/authenticate" | jq -r .token)
+  [[ $scheme == http ]] || options+=(--cacert "$state/ca.pem" --cert "$state/client.pem" --key "$state/client.key")
+  if [[ -e $state/etcd-password ]]; then
+    token=$(jq -R '{name: "root", password: .}' "$state/etcd-password" | curl "${options[@]}" --data @- "$url/auth/authenticate" | jq -r .token)
     options+=(--header "Authorization: $token")
   fi
   jq -n "$2"' | map_values(@base64) + {serializable: true}' | curl "${options[@]}" --data @- "$url/kv/range"

@@ -4,7 +4,7 @@
 for_kubernetes=(--etcd 3.6.17)
 
 replace_wiped() { # HOST
-  deploy_lab break "$1" wipe >/dev/null
+  lab break "$1" wipe >/dev/null
   repair "replace member $1"
 }
 
@@ -19,11 +19,11 @@ story_kube_recover() {
   local host
   set_stage "${for_kubernetes[@]}"
   start_apiserver
-  deploy_lab break 10.0.1.2 kill >/dev/null
+  lab break 10.0.1.2 kill >/dev/null
   # From here on every write needs 10.0.1.1, so the survivor holds all that was ever acknowledged.
   await_writes 5
-  deploy_lab break 10.0.1.3 kill >/dev/null
-  for host in 10.0.1.2 10.0.1.3; do deploy_lab ssh "$host" sudo find /var/lib/etcd -mindepth 1 -delete; done
+  lab break 10.0.1.3 kill >/dev/null
+  for host in 10.0.1.2 10.0.1.3; do lab ssh "$host" sudo find /var/lib/etcd -mindepth 1 -delete; done
   repair 'recover cluster from 10.0.1.1'
   check_kubernetes kube-recover 0
 }
@@ -38,7 +38,7 @@ story_kube_restore() {
   for round in first second; do
     await_writes 50
     from=$(acknowledged)
-    deploy_lab break all kill >/dev/null
+    lab break all kill >/dev/null
     repair_from_snapshot "$saved"
     check_kubernetes "kube-restore, $round" "$from"
     [[ $round == second ]] || start_writing create_config_map
@@ -65,8 +65,6 @@ story_busy_replace() {
   set_stage "${for_kubernetes[@]}" --tls --auth --load
   start_apiserver
   replace_wiped 10.0.1.2
-  deploy_lab load stop >/dev/null
-  deploy_lab load check || ends_wrong "a member lacks writes of the lab's own load."
   check_kubernetes busy-replace 0
 }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// `deploy/test all` runs every test and every story. Like that script, this reads the tags from the sources.
@@ -24,6 +25,7 @@ final class SuitesTest {
     private static final Set<String> NO_STORIES = Set.of("deploy/testbed/s3-server", "deploy/testbed/procedures");
 
     private static final Pattern TAG = Pattern.compile("(?m)^ *@Tag\\(\"?([^\")]*)");
+    private static final Pattern OWN_START = Pattern.compile("(?m)^ *(\\S*lab\"?|act) up |(quorate|program)\" serve ");
     private static final Pattern CLASS = Pattern.compile("(?m)^(\\w+ )*(class|record|@?interface|enum) ");
 
     private final List<List<String>> rows = Tree.text(Tree.root().resolve("deploy/testbed/test.d/suites.txt"))
@@ -60,10 +62,24 @@ final class SuitesTest {
     void every_story_belongs_to_a_suite() throws IOException {
         try (var files = Files.list(Tree.root().resolve("deploy/testbed"))) {
             assertThat(files.filter(Files::isRegularFile)
+                            .filter(Files::isExecutable)
                             .map(file -> Tree.root().relativize(file).toString())
                             .filter(story -> !NO_STORIES.contains(story)))
                     .isNotEmpty()
                     .isSubsetOf(column(2, "story", "script"));
+        }
+    }
+
+    /// Whoever boots a lab in another way goes without the check of acknowledged writes at its end.
+    @Test
+    void only_the_shared_file_boots_a_lab_or_starts_the_bot() throws IOException {
+        var deploy = Tree.root().resolve("deploy");
+        try (var testbed = Files.walk(deploy.resolve("testbed"));
+                var bench = Files.walk(deploy.resolve("bench"))) {
+            assertThat(Stream.concat(Stream.of(deploy.resolve("demo")), Stream.concat(testbed, bench))
+                            .filter(Files::isRegularFile)
+                            .filter(file -> OWN_START.matcher(Tree.text(file)).find()))
+                    .containsExactly(deploy.resolve("testbed/story.bash"));
         }
     }
 

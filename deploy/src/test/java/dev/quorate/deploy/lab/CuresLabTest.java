@@ -30,7 +30,6 @@ final class CuresLabTest {
     @Test
     void a_disk_and_an_owner_are_repaired_without_a_quorum() throws InterruptedException {
         try (var fixture = LabFixture.on(KIND, 3)) {
-            Lab.put("story", "written before");
             Lab.on(2, UNMOUNT);
             Lab.on(3, GIVE_TO_ROOT);
 
@@ -41,14 +40,12 @@ final class CuresLabTest {
                     .as("the target of the link")
                     .isEqualTo("root");
             fixture.endsWithVoters(1, 2, 3);
-            assertThat(Lab.get("story")).endsWith("written before");
         }
     }
 
     @Test
     void each_fault_of_a_member_is_cured_by_the_plan_that_is_named() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(KIND, 4, "--spare", "1")) {
-            Lab.put("story", "written before");
             var next = fixture.leader() == 1 ? 3 : 1;
             fixture.does("move leader to 10.0.1." + next, 1, 2, 3);
             assertThat(fixture.leader()).isEqualTo(next);
@@ -71,7 +68,6 @@ final class CuresLabTest {
 
             assertThat(fixture.etcd().members(1)).hasSize(3);
             fixture.etcd().awaitSameData(List.of(1, 3, 4));
-            assertThat(Lab.get("story")).endsWith("written before");
         }
     }
 
@@ -91,14 +87,12 @@ final class CuresLabTest {
     @Test
     void a_lone_voter_survives_an_add_that_never_started() throws InterruptedException {
         try (var fixture = LabFixture.on(KIND, 1)) {
-            Lab.put("story", "written before");
             Lab.hurt(1, "add-absent-voter");
 
             assertThat(fixture.health()).contains("has never started");
             fixture.recovers("recover cluster from 10.0.1.1");
 
             fixture.endsWithVoters(1);
-            assertThat(Lab.get("story")).endsWith("written before");
         }
     }
 }

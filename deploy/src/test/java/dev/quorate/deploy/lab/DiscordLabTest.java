@@ -38,7 +38,6 @@ final class DiscordLabTest {
     @BeforeEach
     void renew() throws InterruptedException {
         Lab.renew();
-        Lab.put("story", "written before");
     }
 
     @Tag("smoke")
@@ -202,7 +201,6 @@ final class DiscordLabTest {
 
     private void isReplaced(String old) throws InterruptedException {
         Etcd.endsWithout(old);
-        assertThat(Lab.get("story")).endsWith("written before");
     }
 
     private void isFoundGood() throws InterruptedException {

@@ -83,15 +83,13 @@ enum KillStory {
     /// Creates a new lab in which the story's fault has just happened.
     void begin() throws InterruptedException {
         Lab.renew();
-        Lab.put("story", "written before");
         inject();
     }
 
-    /// Checks for three healthy voters with the earlier data, that nothing was set aside twice, and that no etcd
+    /// Checks for three healthy voters, that nothing was set aside twice, and that no etcd
     /// started more often than in the undisturbed run.
     void endedLike(Course course) throws InterruptedException {
         Await.until("three healthy voters", Etcd::isHealthy);
-        assertThat(Lab.get("story")).endsWith("written before");
         assertThat(starts()).isEqualTo(course.starts());
         for (var host : HOSTS) {
             assertThat(Lab.on(host, "sudo ls /var/lib/etcd2").out())

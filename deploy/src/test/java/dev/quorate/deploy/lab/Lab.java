@@ -12,8 +12,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// The lab as docs/development/lab.md describes it: hosts, three or as asked for, and `deploy/lab` to break and repair
-/// them. Host
-/// K is 10.0.1.K.
+/// them. Host K is 10.0.1.K.
 final class Lab {
     static final int HOSTS = 3;
 
@@ -39,17 +38,27 @@ final class Lab {
 
     /// Starts three new hosts with a new cluster. That is cheaper and safer than repairing the last test's damage.
     static void renew() throws InterruptedException {
-        run("down");
-        run("up", String.valueOf(HOSTS), "--discovery");
+        boot(HOSTS, List.of());
         Await.until("three healthy voters", Etcd::isHealthy);
     }
 
     /// New hosts, with these choices of `deploy/lab up`. They meet by discovery unless one is `--static`.
+    /// Some keys are written through each member, for [#checkWrites].
     static void boot(int hosts, List<String> choices) throws InterruptedException {
         run("down");
         var words = new ArrayList<>(List.of("up", String.valueOf(hosts), "--discovery"));
         words.addAll(choices);
         run(words.toArray(String[]::new));
+        run("load", "burst", "20");
+    }
+
+    static boolean isUp() {
+        return Files.exists(STATE.resolve("up"));
+    }
+
+    /// Fails if a member lacks an acknowledged write, or if all are down. Returns a line for each member.
+    static String checkWrites() throws InterruptedException {
+        return run("load", "check", "--skip-down").text();
     }
 
     static void shut() throws InterruptedException {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// A lab of one kind, with a bot that uses the lab's own configuration. It offers the users' actions and the checks
-/// that every host must pass at the end of a story.
+/// that every host must pass at the end of a story. [AcknowledgedWritesCheck] follows them.
 final class LabFixture implements AutoCloseable {
     /// More than an election takes on a busy machine. `deploy/bench/speed-large` measures pauses.
     private static final Duration OUTAGE = Duration.ofSeconds(10);
@@ -112,7 +112,7 @@ final class LabFixture implements AutoCloseable {
     }
 
     private String asked(String ask) throws InterruptedException {
-        var asked = bot.says("alice", ask + " because it is a drill", "--no-wait");
+        var asked = bot.says("alice", ask + " because it is a test", "--no-wait");
         assertThat(asked.code()).as("%s", asked).isZero();
         return asked.only("plan").path("plan").asText();
     }

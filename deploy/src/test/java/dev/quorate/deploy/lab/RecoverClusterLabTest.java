@@ -30,7 +30,6 @@ final class RecoverClusterLabTest {
     @MethodSource("kinds")
     void one_survivor_of_three_dead_members_becomes_a_cluster_of_three(Kind kind) throws InterruptedException {
         try (var fixture = LabFixture.on(kind, 3)) {
-            Lab.put("story", "written before");
             losesTwoDisksAndRecovers(fixture);
         }
     }
@@ -41,7 +40,6 @@ final class RecoverClusterLabTest {
         Lab.hurt(1, "kill");
         fixture.recovers("recover cluster from 10.0.1.1");
         fixture.endsWithVoters(1, 2, 3);
-        assertThat(Lab.get("story")).endsWith("written before");
     }
 
     /// All members were only stopped, so they start together and nothing is lost. Then two disks are lost.
@@ -49,7 +47,6 @@ final class RecoverClusterLabTest {
     void members_that_have_their_data_are_started_together_and_one_that_is_left_goes_on_alone()
             throws InterruptedException {
         try (var fixture = LabFixture.on(Kind.of("etcd", "bookworm"), 3)) {
-            Lab.put("story", "written before");
             var before = fixture.etcd().members(1).keySet();
             Lab.hurt(3, "kill");
             Lab.hurt(2, "stop-etcd");

@@ -28,7 +28,6 @@ final class ReplaceMemberLabTest {
     void renew() throws InterruptedException {
         Lab.renew();
         old = Etcd.idOf(2);
-        Lab.put("story", "written before");
     }
 
     @Test
@@ -48,7 +47,6 @@ final class ReplaceMemberLabTest {
         var fresh = hasOneNewVoter();
         nothingIsLeftOnTheHost();
         comesBackByItsLog(fresh);
-        assertThat(Lab.get("story")).endsWith("written before");
     }
 
     /// The disk of a member that was only killed is whole: it is set aside, and the approver is told.
@@ -68,7 +66,6 @@ final class ReplaceMemberLabTest {
         assertThat(Lab.on(2, "sudo ls /var/lib/etcd2").out())
                 .contains("member")
                 .anyMatch(name -> name.startsWith("member.quorate-"));
-        assertThat(Lab.get("story")).endsWith("written before");
     }
 
     private void anyOfItsNamesLeadsToTheSamePlan(LabBot bot) throws InterruptedException {

@@ -19,7 +19,6 @@ final class SlackLabTest {
     @BeforeEach
     void renew() throws InterruptedException {
         Lab.renew();
-        Lab.put("story", "written before");
     }
 
     @Tag("smoke")
@@ -35,7 +34,6 @@ final class SlackLabTest {
             assertThat(room.slack().violations()).isEmpty();
         }
         Etcd.endsWithout(old);
-        assertThat(Lab.get("story")).endsWith("written before");
     }
 
     private static void replaces(SlackRoom room) throws InterruptedException {

@@ -20,7 +20,6 @@ final class SmokeLabTest {
     void a_cluster_grows_shrinks_and_is_recovered_from_its_new_member_with_all_its_data()
             throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("etcd", "bookworm").withTls(), 4, "--spare", "1", "--static")) {
-            Lab.put("story", "written before");
             fixture.does("add member node4 at 10.0.1.4", 1, 2, 3);
             fixture.does("remove member 10.0.1.1", 2, 3);
             fixture.endsWithVoters(2, 3, 4);
@@ -33,7 +32,6 @@ final class SmokeLabTest {
 
             fixture.endsWithVoters(2, 3, 4);
             assertThat(keysAndValues(fixture)).isEqualTo(before);
-            assertThat(Lab.get("story")).endsWith("written before");
         }
     }
 

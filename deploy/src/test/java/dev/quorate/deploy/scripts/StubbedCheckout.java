@@ -20,6 +20,7 @@ record StubbedCheckout(Path root) {
         checkout.copy(
                 "demo",
                 "test",
+                "testbed/story.bash",
                 "testbed/test.d/suites.txt",
                 "../bot-core/src/test/java/dev/quorate/core/testing/Await.java");
         for (var name : List.of("prepare", "java", "download", "deadline")) {

@@ -64,14 +64,14 @@ is_healthy_once_disarmed() { # HOST
 
 disarm() { etcdctl_in_host "$1" alarm disarm >/dev/null && say "$(name_of "$1"): alarms disarmed"; } # HOST
 
-troubles_of() { # HOST
-  local trouble
-  for trouble in hide close-peer-port; do ! drops_packets "$trouble" "$1" || echo "$trouble"; done
+disturbances_of() { # HOST
+  local fault
+  for fault in hide close-peer-port; do ! drops_packets "$fault" "$1" || echo "$fault"; done
   ! is_slow "$1" || echo slow
-  for trouble in $(alarms_on "$1"); do echo "alarm-${trouble,,}"; done
+  for fault in $(alarms_on "$1"); do echo "alarm-${fault,,}"; done
 }
 
-end_trouble() { # HOST FAULT
+end_fault() { # HOST FAULT
   case $2 in
     hide | close-peer-port)
       drops_packets "$2" "$1" || return 0

@@ -68,22 +68,22 @@ tell_story() {
 
 write_running_and_die() {
   local before writers
-  before=$(logged)
-  write_through_all 3000 &
+  before=$(count_writes)
+  write_keys 3000 &
   writers=$!
-  await has_logged_beyond $((before + 200))
+  eventually has_logged_beyond $((before + 200))
   die
   wait "$writers"
 }
 
 write_burst_and_die() {
-  write_through_all 120
+  write_keys 120
   die
 }
 
 write_one_last_and_die() {
-  write_through_all 30
-  # Pauses the bot, whose looks can also add log entries. etcd flushes its database to disk ten times a second.
+  write_keys 30
+  # Pauses the bot, whose observations can also add log entries. etcd flushes its database to disk ten times a second.
   kill -STOP "$bot"
   sleep 1
   act load burst 1 1
@@ -102,7 +102,7 @@ copy_of_yesterday() {
   act break all stop-etcd
   for member in "${members[@]}"; do copy_disk "$member"; done
   for member in "${members[@]}"; do start_member "$member"; done
-  await all_serve "${members[@]}"
+  eventually all_serve "${members[@]}"
 }
 
 spoil_disk() { # MEMBER

@@ -1,0 +1,6 @@
+# shellcheck shell=bash disable=SC2016,SC2034
+about='the unit gives etcd a misspelled flag'
+fault='stop; set_unit [Service] ExecStart= "ExecStart=/usr/bin/etcd --snapshot-cuont=5"; start'
+finding=unknown-flag
+by_hand='take out --snapshot-cuont in .*50-lab-fault.conf'
+short=yes
