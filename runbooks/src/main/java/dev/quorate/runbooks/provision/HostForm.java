@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.provision;
 
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
@@ -99,7 +100,7 @@ public enum HostForm {
     private static String each(List<EtcdSection.Entry> entries, String line) {
         return entries.stream()
                 .map(entry -> line.formatted(
-                        entry.key().replace('_', '-'), "ETCD_" + entry.key().toUpperCase(Locale.ROOT), entry.value()))
+                        entry.key().replace('_', '-'), SettingNames.toVariable(entry.key()), entry.value()))
                 .collect(Collectors.joining());
     }
 
