@@ -98,6 +98,7 @@
         <groupId>dev.quorate</groupId>
         <artifactId>contract</artifactId>
         <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>

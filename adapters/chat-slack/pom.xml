@@ -64,6 +64,7 @@
     <dependency>
       <groupId>dev.quorate</groupId>
       <artifactId>contract</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

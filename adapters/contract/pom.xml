@@ -31,7 +31,7 @@
       <groupId>org.java-websocket</groupId>
       <artifactId>Java-WebSocket</artifactId>
     </dependency>
-    <!-- This module ships tests, so JUnit and the fixtures have compile scope here. Adapters depend on the module in test scope. -->
+    <!-- This module has only tests. Compile scope hands JUnit and the fixtures on to the adapters, which depend on it in test scope. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -52,19 +52,29 @@
     </dependency>
   </dependencies>
 
-  <profiles>
-    <profile>
-      <!-- A build without tests has no fixtures, and needs no contract. -->
-      <id>without-tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <maven.main.skip>true</maven.main.skip>
-      </properties>
-    </profile>
-  </profiles>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- The contracts and their fixtures, without the tests that hold the in-memory ports to them. -->
+          <execution>
+            <id>contracts</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+              </excludes>
+              <!-- Other modules depend on this jar, so it is built even when tests are skipped. It is then empty. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -24,11 +24,11 @@ final class CompiledClasses {
     }
 
     static JavaClasses everyone() {
-        return classesOf(Tree.modules());
+        return classesOf(Tree.modulesWithMainCode());
     }
 
     static JavaClasses everyoneButDeploy() {
-        return classesOf(Tree.modules().stream()
+        return classesOf(Tree.modulesWithMainCode().stream()
                 .filter(module -> !module.endsWith("deploy"))
                 .toList());
     }

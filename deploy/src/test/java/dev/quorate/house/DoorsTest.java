@@ -124,12 +124,12 @@ final class DoorsTest {
     @Test
     void an_adapter_sees_the_core_and_neither_runbooks_nor_deploy_nor_another_adapter() {
         assertThat(Tree.adapters()).isNotEmpty();
-        for (Path adapter : Tree.adapters()) {
+        for (Path adapter : Tree.adapters().stream().filter(Tree.modulesWithMainCode()::contains).toList()) {
             JavaClasses own = CompiledClasses.classesOf(adapter);
             classes()
                     .should()
                     .onlyDependOnClassesThat(compiledIn(own).or(residesInCore()).or(isNotOurs()))
-                    .because("each adapter knows the core and its own outside thing; contract is for tests")
+                    .because("each adapter knows the core and its own outside thing")
                     .check(own);
         }
     }

@@ -55,7 +55,7 @@ final class TestRulesTest {
     /// Excludes `lab`, whose tests run on real hosts and have to wait for machines.
     private static boolean isTest(Path file) {
         String path = Tree.root().relativize(file).toString();
-        return (path.contains("src/test/") || path.startsWith("adapters/contract/"))
+        return path.contains("src/test/")
                 && !path.contains("/lab/")
                 && !file.endsWith("TestRulesTest.java");
     }

@@ -33,6 +33,11 @@ final class Tree {
         return modules;
     }
 
+    /// Leaves out `contract`, which has only tests.
+    static List<Path> modulesWithMainCode() {
+        return modules().stream().filter(module -> Files.exists(module.resolve("src/main"))).toList();
+    }
+
     static List<Path> adapters() {
         try (Stream<Path> folders = Files.list(root().resolve("adapters"))) {
             return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
