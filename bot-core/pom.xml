@@ -57,13 +57,10 @@
                 <include>dev/quorate/core/testing/*.class</include>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
-                <include>dev/quorate/core/delivery/*.class</include>
+                <include>dev/quorate/core/delivery/**/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
-                <include>dev/quorate/core/rehearsal/ScriptedChat*.class</include>
-                <include>dev/quorate/core/rehearsal/SettableClock*.class</include>
-                <include>dev/quorate/core/rehearsal/SimulatedMachines.class</include>
-                <include>dev/quorate/core/rehearsal/SimulatedUnits.class</include>
+                <include>dev/quorate/core/rehearsal/*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

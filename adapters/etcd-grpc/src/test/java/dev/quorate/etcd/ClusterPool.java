@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

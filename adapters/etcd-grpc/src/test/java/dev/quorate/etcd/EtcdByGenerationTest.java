@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

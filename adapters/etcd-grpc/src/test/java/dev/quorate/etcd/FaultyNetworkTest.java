@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

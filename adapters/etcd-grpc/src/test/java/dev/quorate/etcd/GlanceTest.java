@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Tunnel;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import dev.quorate.core.database.FileBytes;
 import dev.quorate.core.database.KeyUsage;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;

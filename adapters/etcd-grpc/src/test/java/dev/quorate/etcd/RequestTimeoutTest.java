@@ -7,6 +7,7 @@ import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader.Transfer;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;

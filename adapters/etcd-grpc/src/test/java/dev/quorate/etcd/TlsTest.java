@@ -13,6 +13,7 @@ import dev.quorate.core.detect.Detectors;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -44,7 +44,9 @@ public final class Amounts {
         if (time.toHours() < 2) {
             return time.toMinutes() < 2 ? count(time.toSeconds(), "second") : count(time.toMinutes(), "minute");
         }
-        return time.toDays() < 2 ? count(time.toHours(), "hour") : count(time.toDays(), "day");
+        return time.toDays() < 2
+                ? count(time.toHours(), "hour")
+                : count(time.plusHours(12).toDays(), "day");
     }
 
     /// A time that somebody has chosen, exactly, and as a command takes it: `1 hour 30 minutes`.

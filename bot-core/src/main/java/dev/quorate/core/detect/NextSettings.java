@@ -83,8 +83,9 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
         return host.member()
                 .flatMap(member -> VersionStep.of(host.seen(), member, host.address()))
                 .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR && row.in(step.from()))
-                .filter(_ ->
-                        unit.setting("ETCD_ENABLE_V2").filter("true"::equals).isPresent())
+                .filter(_ -> unit.setting("ETCD_ENABLE_V2")
+                        .filter(value -> !SettingValues.isFalse(value))
+                        .isPresent())
                 .map(step -> new Lack(
                         Kind.VERSION,
                         "etcd " + step.to() + " is installed, and " + step.from() + " " + row.effect(),

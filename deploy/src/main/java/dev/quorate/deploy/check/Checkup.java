@@ -70,7 +70,7 @@ public final class Checkup {
             BatchRunner.each(connectedClusters, connected -> {
                         var name = connected.inventory().name();
                         var lineage = drills.map(all -> all.lineage(name)).orElse(Lineage.UNKNOWN);
-                        var found = awaited(startAccessChecks(executor, connected, lineage));
+                        var found = awaited(startAccessChecks(executor, connected, lineage, drills.isPresent()));
                         var snapshots = new Part("snapshots of " + name, executor.submit(() -> snapshots(connected)));
                         found.addAll(awaited(List.of(snapshots), DRILL));
                         if (drills.isPresent()) {
@@ -108,15 +108,18 @@ public final class Checkup {
         }
     }
 
-    private List<Part> startAccessChecks(ExecutorService executor, ConnectedCluster connected, Lineage lineage) {
+    private List<Part> startAccessChecks(
+            ExecutorService executor, ConnectedCluster connected, Lineage lineage, boolean isDiagnosed) {
         var inventory = connected.inventory();
         var endpoints = new EndpointFindings(inventory.name(), inventory.id(), lineage);
         var hosts = new HostFindings(inventory.name());
         var parts = new ArrayList<Part>();
-        parts.add(new Part(
-                "endpoints of " + inventory.name(),
-                executor.submit(() ->
-                        endpoints.of(connected.testEndpoints(clock, deadline).endpoints()))));
+        parts.add(new Part("endpoints of " + inventory.name(), executor.submit(() -> {
+            var seen = connected.testEndpoints(clock, deadline);
+            var lines = new ArrayList<>(endpoints.of(seen.endpoints()));
+            lines.addAll(isDiagnosed ? List.of() : ClusterWarnings.checkMemberList(seen));
+            return lines;
+        })));
         for (var host : inventory.hosts()) {
             var access =
                     executor.submit(() -> List.of(hosts.of(connected.hosts().look(host, Optional.empty(), deadline))));

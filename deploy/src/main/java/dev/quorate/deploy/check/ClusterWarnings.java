@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.ClockSkew;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Mask;
@@ -24,6 +25,16 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
                         seen.hosts().stream().flatMap(host -> checkSpare(host).stream()))
                 .flatMap(lines -> lines)
                 .toList();
+    }
+
+    /// For `quorate init`, which reads no host: only the versions, the learners, and the members without an endpoint.
+    static List<CheckLine> checkMemberList(ClusterState seen) {
+        var odd = seen.lastMemberList().stream()
+                .filter(member -> member.learner() || !seen.asked(member))
+                .toList();
+        var findings = Findings.in(seen).stream()
+                .filter(finding -> odd.stream().anyMatch(member -> finding.isOn(member.address())));
+        return new ClusterWarnings(seen, findings.toList()).lines();
     }
 
     /// A member without an endpoint only seems to be down, so its cure is in the configuration.

@@ -3,7 +3,6 @@ package dev.quorate.deploy.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
@@ -15,12 +14,14 @@ import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -87,6 +88,28 @@ final class CheckupTest {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void without_a_diagnosis_a_member_that_no_endpoint_names_is_still_a_warning() throws InterruptedException {
+        for (var member = 1; member <= 3; member++) {
+            ports.put(ScriptedPorts.answered(
+                    ScriptedPorts.endpoint(member), new ClusterId(0xcdf8), new MemberId(member), 4));
+        }
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains("10.0.1.4"))
+                .singleElement()
+                .asString()
+                .startsWith("warn ")
+                .contains("add its client URL to clusters.prod-eu.endpoints");
+    }
+
+    @Test
+    void without_a_diagnosis_a_release_that_spoils_a_repair_is_still_a_warning() throws InterruptedException {
+        ports.put(ScriptedPorts.running(2, new Version(3, 5, 16)));
+
+        assertThat(lines()).anyMatch(line -> line.startsWith("warn  cluster prod-eu: etcd 3.5.16 leaves a promoted"));
     }
 
     private Configuration configuration() {

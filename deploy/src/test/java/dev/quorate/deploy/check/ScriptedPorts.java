@@ -39,6 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// A cluster of three healthy members on three hosts, for tests to spoil. It refuses every change.
@@ -83,8 +84,15 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
         return answered(endpoint, new ClusterId(0xcdf8), new MemberId(number), 3);
     }
 
+    static Answered running(int number, Version version) {
+        return answered(endpoint(number), new ClusterId(0xcdf8), new MemberId(number), 3, version);
+    }
+
     static Answered answered(Url endpoint, ClusterId cluster, MemberId member, int members) {
-        var version = new Version(3, 4, 23);
+        return answered(endpoint, cluster, member, members, new Version(3, 4, 23));
+    }
+
+    private static Answered answered(Url endpoint, ClusterId cluster, MemberId member, int members, Version version) {
         var status = new Status(cluster, member, version, new MemberId(1), 7, 100, 100, 20480, 20480, false);
         return new Answered(
                 endpoint, evidence(endpoint.toString()), status, new Current(100, members(members), List.of()));
@@ -106,11 +114,14 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     static HostView reached(Address host) {
-        return reached(host, Duration.ofMillis(12), unit());
+        return reached(host, Duration.ofMillis(12), unit(UnaryOperator.identity(), List.of(), false));
     }
 
     static HostView reached(Address host, Duration skew, HostView.Owner owner) {
-        var tools = List.of("/usr/bin/etcdctl");
+        return reached(host, skew, owner, List.of("/usr/bin/etcdctl"));
+    }
+
+    static HostView reached(Address host, Duration skew, HostView.Owner owner, List<String> tools) {
         var data =
                 new HostView.DataDirectory("/var/lib/etcd2", true, "0700", "etcd", List.of("member"), Optional.empty());
         return new HostView.Reached(
@@ -129,7 +140,8 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
                         tools));
     }
 
-    private static HostView.Owner unit() {
+    /// `state` turns the unit's sub-state `running` into another.
+    static HostView.Owner unit(UnaryOperator<String> state, List<HostView.DropIn> dropIns, boolean needsReload) {
         SortedMap<String, String> environment = new TreeMap<>();
         return new HostView.Unit(new HostView.UnitFacts(
                 "etcd2.service",
@@ -137,11 +149,11 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
                 "etcd",
                 "loaded",
                 "active",
-                "running",
+                state.apply("running"),
                 "always",
                 4,
-                false,
-                List.of(),
+                needsReload,
+                dropIns,
                 List.of(),
                 environment,
                 List.of(),

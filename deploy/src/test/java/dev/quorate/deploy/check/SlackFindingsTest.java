@@ -3,7 +3,7 @@ package dev.quorate.deploy.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import java.io.IOException;

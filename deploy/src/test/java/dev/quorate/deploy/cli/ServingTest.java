@@ -3,11 +3,11 @@ package dev.quorate.deploy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.journal.SqliteJournal;

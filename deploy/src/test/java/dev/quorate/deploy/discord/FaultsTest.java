@@ -3,10 +3,10 @@ package dev.quorate.deploy.discord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.OpenPlan;
 import java.time.Duration;
 import java.util.List;

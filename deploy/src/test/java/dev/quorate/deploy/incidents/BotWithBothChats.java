@@ -4,7 +4,6 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
@@ -16,6 +15,7 @@ import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class BotWithBothChats implements AutoCloseable {
     BotWithBothChats(List<Incident> incidents, Path record, Duration act) throws InterruptedException {
         slack = FakeSlack.start(new WallClock());
         slack.forgetsWhatIsAcknowledged();
-        discord = FakeDiscord.start(new dev.quorate.chat.discord.fake.WallClock());
+        discord = FakeDiscord.start(new WallClock());
         fill(incidents);
         journal = SqliteJournal.open(record);
         store = journal.store();

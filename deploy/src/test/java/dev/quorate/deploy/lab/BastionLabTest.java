@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import dev.quorate.host.SshSettings.Keys;
@@ -190,7 +191,7 @@ final class BastionLabTest {
         var bastion = new Address("10.0.1.4");
         var login =
                 new SshSettings.Login(bastion, 22, "core", keys, Lab.STATE.resolve("known_hosts"), Optional.empty());
-        try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new SshHostsLabTest.WallClock())) {
+        try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new WallClock())) {
             return hosts.look(bastion, Optional.empty(), Await.DEADLINE) instanceof HostView.Unreached unreached
                     ? unreached.why()
                     : "";

@@ -2,8 +2,8 @@ package dev.quorate.deploy.lab;
 
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

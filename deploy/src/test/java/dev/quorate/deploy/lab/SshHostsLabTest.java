@@ -7,14 +7,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -139,18 +138,5 @@ final class SshHostsLabTest extends HostContract {
                 })
                 .min(Duration::compareTo)
                 .orElseThrow();
-    }
-
-    /// The lab's hosts share this machine's clock.
-    static final class WallClock implements Clock {
-        @Override
-        public Instant now() {
-            return Instant.now();
-        }
-
-        @Override
-        public void pause(Duration time) throws InterruptedException {
-            Thread.sleep(time);
-        }
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.io.IOException;
@@ -151,7 +152,7 @@ final class SshdLabTest {
 
     private SshHosts hosts(Path userKey, String known) throws IOException {
         var file = Files.writeString(folder.resolve("known_hosts"), known + "\n");
-        return new SshHosts(new SshSettings("core", userKey, file, 22, Map.of()), new SshHostsLabTest.WallClock());
+        return new SshHosts(new SshSettings("core", userKey, file, 22, Map.of()), new WallClock());
     }
 
     private static Obstacle obstacle(HostView view) {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.mattermost.Directory;
 import dev.quorate.chat.mattermost.MattermostChat;
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.page.LinkCounter;
 import java.io.IOException;

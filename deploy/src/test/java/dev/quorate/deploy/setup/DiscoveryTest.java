@@ -3,10 +3,10 @@ package dev.quorate.deploy.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.quorate.deploy.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.testing.WallClock;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ConnectionState;
@@ -14,6 +13,7 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.fake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.testing.Await;
+import dev.quorate.core.testing.WallClock;
 import java.util.List;
 import net.dv8tion.jda.api.components.actionrow.ActionRow;
 import net.dv8tion.jda.api.components.buttons.Button;

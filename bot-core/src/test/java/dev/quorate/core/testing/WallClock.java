@@ -1,4 +1,4 @@
-package dev.quorate.chat.slack.fake;
+package dev.quorate.core.testing;
 
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// The real clock, because sockets run in real time.
+/// The real clock, because sockets and processes run in real time.
 public final class WallClock implements Clock {
     @Override
     public Instant now() {
