@@ -124,7 +124,7 @@ public abstract class HostContract {
             assertThat(unit.stopped()).isTrue();
             assertThat(unit.loadedDropIns()).isEmpty();
         });
-        assertThat(view.seen().flatMap(HostView.Facts::data))
+        assertThat(view.data())
                 .hasValueSatisfying(data -> assertThat(data.wal()).isPresent());
         assertThat(act(new Action.Fence(host(), unit()))).as("already so").isInstanceOf(Outcome.Done.class);
         assertThat(act(new Action.Start(host(), unit(), peerUrl())))
@@ -172,7 +172,7 @@ public abstract class HostContract {
 
     @Test
     void data_is_set_aside_and_put_back_whole_and_doing_it_twice_is_as_good_as_once() {
-        var before = look().seen().flatMap(HostView.Facts::data).orElseThrow().wal();
+        var before = look().data().orElseThrow().wal();
         act(new Action.Fence(host(), unit()));
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.SetAside(host(), dataDirectory(), SUFFIX)))
@@ -183,8 +183,7 @@ public abstract class HostContract {
             assertThat(act(new Action.PutBack(host(), dataDirectory(), SUFFIX))).isInstanceOf(Outcome.Done.class);
             assertThat(entries()).contains("member").doesNotContain("member." + SUFFIX);
         }
-        assertThat(look().seen().flatMap(HostView.Facts::data).orElseThrow().wal())
-                .isEqualTo(before);
+        assertThat(look().data().orElseThrow().wal()).isEqualTo(before);
     }
 
     @Test
@@ -280,10 +279,10 @@ public abstract class HostContract {
                 .as("a running member is not copied")
                 .isInstanceOf(Outcome.Refused.class);
         act(new Action.Fence(host(), unit()));
-        var before = look().seen().flatMap(HostView.Facts::data).orElseThrow();
+        var before = look().data().orElseThrow();
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.CopyData(host(), dataDirectory(), COPY))).isInstanceOf(Outcome.Done.class);
-            var after = look().seen().flatMap(HostView.Facts::data).orElseThrow();
+            var after = look().data().orElseThrow();
             assertThat(after.wal()).isEqualTo(before.wal());
             assertThat(after.entries())
                     .containsAll(before.entries())
@@ -294,11 +293,11 @@ public abstract class HostContract {
 
     @Test
     void a_backup_of_a_running_member_is_beside_its_data_with_its_checksums() {
-        var before = look().seen().flatMap(HostView.Facts::data).orElseThrow();
+        var before = look().data().orElseThrow();
         for (var times = 0; times < 2; times++) {
             assertThat(act(new Action.BackUpData(host(), dataDirectory(), COPY)))
                     .isInstanceOf(Outcome.Done.class);
-            var after = look().seen().flatMap(HostView.Facts::data).orElseThrow();
+            var after = look().data().orElseThrow();
             assertThat(after.wal()).isEqualTo(before.wal());
             assertThat(after.entries())
                     .containsAll(before.entries())
@@ -391,7 +390,7 @@ public abstract class HostContract {
     }
 
     private List<String> entries() {
-        return look().seen().flatMap(HostView.Facts::data).orElseThrow().entries();
+        return look().data().orElseThrow().entries();
     }
 
     private boolean restored(HostView view) {
@@ -403,10 +402,7 @@ public abstract class HostContract {
                         .filter(unit -> unit.dropIns().stream()
                                 .noneMatch(file -> file.path().equals(dropIn())))
                         .isPresent()
-                && view.seen()
-                        .flatMap(HostView.Facts::data)
-                        .filter(HostView.DataDirectory::hasMember)
-                        .isPresent();
+                && view.data().filter(HostView.DataDirectory::hasMember).isPresent();
     }
 
     private boolean saysStopped(String line) {

@@ -113,7 +113,7 @@ final class SshHostsTest {
             shell.exit(0);
         });
         var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), Await.DEADLINE);
-        assertThat(view.seen().flatMap(HostView.Facts::data)).isPresent();
+        assertThat(view.data()).isPresent();
         assertThat(host.lines().getFirst()).endsWith("look 'etcd2.service' '/var/lib/etcd2' '' '' ''");
     }
 

@@ -113,9 +113,7 @@ public record ClusterState(
     /// member list has the member of its log.
     public boolean isRetired(Address host) {
         return looksRetired(host)
-                && facts(host)
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(HostView.DataDirectory::wal)
+                && wal(host)
                         .filter(log -> lastMemberList().stream()
                                 .anyMatch(member -> member.id().equals(log.member())))
                         .isEmpty();
@@ -130,6 +128,14 @@ public record ClusterState(
 
     public Optional<HostView.Facts> facts(Address address) {
         return host(address).flatMap(HostView::seen);
+    }
+
+    public Optional<HostView.DataDirectory> data(Address address) {
+        return host(address).flatMap(HostView::data);
+    }
+
+    public Optional<HostView.WalIdentity> wal(Address address) {
+        return host(address).flatMap(HostView::wal);
     }
 
     public Optional<HostView.UnitFacts> unit(Address address) {
@@ -197,8 +203,7 @@ public record ClusterState(
                 .map(minor -> new Version(3, minor.intValue(), 0));
         var stored = hosts.stream()
                 .filter(host -> !isRetired(host.address()))
-                .flatMap(host ->
-                        host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::database).stream())
+                .flatMap(host -> host.data().flatMap(HostView.DataDirectory::database).stream())
                 .flatMap(database -> database.clusterVersion().stream());
         return Stream.concat(reported, stored)
                 .filter(version -> version.isAtLeast(3, 1, 0))

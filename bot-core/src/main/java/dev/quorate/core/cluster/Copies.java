@@ -67,7 +67,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Another change at the same revision stays another one, whenever either was read.
     private boolean hasForked(Address host) {
-        return data(host)
+        return seen.data(host)
                 .flatMap(DataDirectory::database)
                 .filter(stored -> stored.shared() == Shared.NO)
                 .isPresent();
@@ -87,7 +87,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private Standing atAnyTime(Address host) {
-        return data(host)
+        return seen.data(host)
                 .map(data -> standing(seen.host(host).orElseThrow(), data))
                 .orElseGet(Unread::new);
     }
@@ -102,8 +102,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Returns the hosts whose silent member commits entries. It has a quorum, whatever the endpoints say.
     public static List<Address> growing(ClusterState seen) {
         return seen.hosts().stream()
-                .filter(host -> host.seen()
-                        .flatMap(HostView.Facts::data)
+                .filter(host -> host.data()
                         .flatMap(DataDirectory::database)
                         .filter(DatabaseEnd::growing)
                         .isPresent())
@@ -127,12 +126,11 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return standing(host) instanceof Apart
                 && hasSameId(host)
                 && lost().isEmpty()
-                && data(host)
-                        .flatMap(DataDirectory::wal)
+                && seen.wal(host)
                         .filter(log -> Lineage.isFounder(log.member(), seen)
                                 && cluster.member(log.member()).isEmpty())
                         .isPresent()
-                && data(host)
+                && seen.data(host)
                         .flatMap(DataDirectory::times)
                         .filter(times -> !times.isOfACopy())
                         .flatMap(DataTimes::born)
@@ -171,7 +169,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Describes both sides: `the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 11:32 UTC)`.
     public String words(Address host) {
-        var found = data(host);
+        var found = seen.data(host);
         var written = found.flatMap(DataDirectory::times)
                 .map(times -> " (last written " + time(times.written()) + ")")
                 .orElse("");
@@ -255,7 +253,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private List<Optional<Instant>> creationTimes() {
         return cluster.healthyVoters().stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
-                .map(view -> data(view.endpoint().address())
+                .map(view -> seen.data(view.endpoint().address())
                         .flatMap(DataDirectory::times)
                         .flatMap(DataTimes::born))
                 .toList();
@@ -263,10 +261,6 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     private long committed() {
         return Copy.of(cluster, seen).extent().index();
-    }
-
-    private Optional<DataDirectory> data(Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data);
     }
 
     /// Describes how far the cluster's data goes, in a measure that the other copy also has.

@@ -33,7 +33,7 @@ public record Copy(
     /// Returns the data of the member on this host, from its files or its endpoint. Empty if there is none, or if it
     /// was not read.
     public static Optional<Copy> on(Address host, ClusterState seen) {
-        var stored = seen.facts(host).flatMap(HostView.Facts::data).flatMap(data -> of(data, seen.lineage()));
+        var stored = seen.data(host).flatMap(data -> of(data, seen.lineage()));
         return stored.filter(copy -> copy.source == Source.LOG)
                 .or(() -> answerFrom(host, seen).map(view -> of(view.status(), seen.lineage())))
                 .or(() -> stored);
@@ -42,9 +42,7 @@ public record Copy(
     /// The endpoint may know the host by another name.
     private static Optional<EndpointView.Answered> answerFrom(Address host, ClusterState seen) {
         return seen.findAnswerAt(host)
-                .or(() -> seen.facts(host)
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(HostView.DataDirectory::wal)
+                .or(() -> seen.wal(host)
                         .filter(_ -> seen.unit(host)
                                 .filter(HostView.UnitFacts::running)
                                 .isPresent())

@@ -92,7 +92,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     Optional<Address> startedWith(HostView.WalIdentity log) {
         return hosts().filter(host -> !host.equals(start.host())
                         && isStarted(host)
-                        && data(host).flatMap(DataDirectory::wal).equals(Optional.of(log)))
+                        && seen.wal(host).equals(Optional.of(log)))
                 .findFirst();
     }
 
@@ -236,8 +236,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     private boolean wasCreatedAfterLastWrite(Voter newer, Voter older) {
-        var written = data(older.host()).flatMap(DataDirectory::times).map(DataTimes::written);
-        var born = data(newer.host()).flatMap(DataDirectory::times).flatMap(DataTimes::born);
+        var written = seen.data(older.host()).flatMap(DataDirectory::times).map(DataTimes::written);
+        var born = seen.data(newer.host()).flatMap(DataDirectory::times).flatMap(DataTimes::born);
         return born.flatMap(at -> written.filter(at::isAfter)).isPresent();
     }
 
@@ -291,7 +291,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         }
 
         var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
-                || data(host)
+                || seen.data(host)
                         .filter(data -> hasBegunAnew(data)
                                 || data.times().filter(DataTimes::isOfACopy).isPresent())
                         .isPresent();
@@ -302,7 +302,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     /// Whether systemd keeps starting an etcd without data that would take its old id from a static member list.
     private boolean mayBootstrap(Address host) {
         return isStarted(host)
-                && data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
+                && seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
                 && seen.unit(host)
                         .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER"))
                         .filter(list -> list.contains(","))
@@ -341,12 +341,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     /// Whether the host, or the data directory of its masked unit, could not be seen.
     private boolean isHidden(Address host) {
         return seen.facts(host).isEmpty()
-                || (seen.unit(host).isPresent() && data(host).isEmpty());
+                || (seen.unit(host).isPresent() && seen.data(host).isEmpty());
     }
 
     /// etcd does not start from a damaged log, so only its database counts.
     private boolean hasLog(Address host) {
-        return data(host)
+        return seen.data(host)
                 .filter(data -> !data.damaged() || data.database().isPresent())
                 .flatMap(DataDirectory::wal)
                 .isPresent();
@@ -365,7 +365,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         return start.pending().started().contains(host)
                 || (!start.pending().stopped().contains(host)
                         && seen.unit(host).filter(unit -> !unit.stopped()).isPresent()
-                        && data(host).filter(DataDirectory::damaged).isEmpty());
+                        && seen.data(host).filter(DataDirectory::damaged).isEmpty());
     }
 
     private boolean isMajority(long votes) {
@@ -375,9 +375,5 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     /// A plan that was made without a member list has counted the endpoints, and some of those may be former members.
     private int voters() {
         return Math.min(start.voters(), seen.voterHosts().size());
-    }
-
-    private Optional<DataDirectory> data(Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data);
     }
 }

@@ -561,6 +561,16 @@ public sealed interface HostView {
         return this instanceof Reached reached ? Optional.of(reached.facts()) : Optional.empty();
     }
 
+    /// Empty if the host was not reached, or has no data directory.
+    default Optional<DataDirectory> data() {
+        return seen().flatMap(Facts::data);
+    }
+
+    /// Whose write-ahead log the data directory holds.
+    default Optional<WalIdentity> wal() {
+        return data().flatMap(DataDirectory::wal);
+    }
+
     default Map<String, String> environment() {
         return unit().<Map<String, String>>map(UnitFacts::environment).orElse(Map.of());
     }

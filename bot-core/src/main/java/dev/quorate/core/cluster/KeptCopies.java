@@ -61,7 +61,7 @@ public record KeptCopies(ClusterState seen) {
 
     /// The `member` directories that were set aside or copied on this host.
     public static List<String> pathsOn(HostView host) {
-        return host.seen().flatMap(HostView.Facts::data).stream()
+        return host.data().stream()
                 .flatMap(data -> data.entries().stream()
                         .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
                         .map(name -> data.path() + "/" + name))

@@ -149,10 +149,8 @@ public record KeyLoss(
     /// than the last write to the members' logs.
     private boolean isOlderThan(Duration age) {
         var written = seen.hosts().stream()
-                .flatMap(host ->
-                        host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::times).stream()
-                                .filter(_ ->
-                                        health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host.address()))))
+                .flatMap(host -> host.data().flatMap(HostView.DataDirectory::times).stream()
+                        .filter(_ -> health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host.address()))))
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
         return Stream.of(

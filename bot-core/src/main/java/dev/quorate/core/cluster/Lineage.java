@@ -129,10 +129,7 @@ public record Lineage(
 
     /// The cluster whose log lies on this host.
     public static Optional<ClusterId> logOn(HostView host) {
-        return host.seen()
-                .flatMap(HostView.Facts::data)
-                .flatMap(HostView.DataDirectory::wal)
-                .map(HostView.WalIdentity::cluster);
+        return host.wal().map(HostView.WalIdentity::cluster);
     }
 
     /// The cluster that this host would bootstrap if its disk were empty.

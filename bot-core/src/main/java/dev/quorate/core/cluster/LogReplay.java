@@ -43,7 +43,7 @@ public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
     /// Returns what the member on this host would send. It may be stopped.
     public static LogReplay from(Address source, ClusterState seen) {
         var status = seen.findAnswerAt(source).map(EndpointView.Answered::status);
-        var data = seen.facts(source).flatMap(HostView.Facts::data);
+        var data = seen.data(source);
         var stored = data.flatMap(DataDirectory::database);
         long database = status.map(EndpointView.Status::dbBytes)
                 .or(() -> stored.map(DatabaseEnd::bytes))

@@ -70,11 +70,11 @@ record Membership(List<Member> members, Optional<Copy> source) {
     /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was
     /// removed.
     private static List<Member> stored(Address host, ClusterState seen) {
-        var entries = data(host, seen)
+        var entries = seen.data(host)
                 .flatMap(HostView.DataDirectory::database)
                 .map(DatabaseEnd::members)
                 .orElse(List.of());
-        var hasRun = data(host, seen)
+        var hasRun = seen.data(host)
                 .flatMap(HostView.DataDirectory::end)
                 .filter(end -> end.term() > 1)
                 .isPresent();
@@ -114,10 +114,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
     }
 
     private static boolean holds(Address host, StoredMembers.One entry, ClusterState seen) {
-        return data(host, seen)
-                .flatMap(HostView.DataDirectory::wal)
-                .filter(log -> log.member().equals(entry.id()))
-                .isPresent();
+        return seen.wal(host).filter(log -> log.member().equals(entry.id())).isPresent();
     }
 
     private static boolean advertises(Address host, StoredMembers.One entry, ClusterState seen) {
@@ -140,9 +137,5 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 List.of(Url.parse(entry.peerUrl()).orElse(client)),
                 List.of(client),
                 entry.learner());
-    }
-
-    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
-        return seen.facts(host).flatMap(HostView.Facts::data);
     }
 }

@@ -14,10 +14,8 @@ public final class Spares {
                         .filter(host -> host.unit()
                                 .filter(unit -> unit.stopped() || (unit.isPod() && !unit.startsAtBoot()))
                                 .isPresent())
-                        .filter(host -> host.seen()
-                                .flatMap(HostView.Facts::data)
-                                .filter(data -> !data.tellsWhoItIs())
-                                .isPresent())
+                        .filter(host ->
+                                host.data().filter(data -> !data.tellsWhoItIs()).isPresent())
                         .map(HostView::address)
                         .filter(host -> health.members().stream().noneMatch(member -> member.isAt(host)))
                         .toList()

@@ -161,8 +161,7 @@ public record Split(List<Side> sides) {
                 .filter(host -> logOn(host, seen).isPresent() && !seen.looksRetired(host))
                 .toList();
         var areAlone = hosts.stream()
-                .allMatch(host -> seen.facts(host)
-                        .flatMap(HostView.Facts::data)
+                .allMatch(host -> seen.data(host)
                         .flatMap(HostView.DataDirectory::database)
                         .filter(stored -> stored.members().stream()
                                 .map(StoredMembers.One::id)
@@ -221,7 +220,7 @@ public record Split(List<Side> sides) {
     }
 
     private static Optional<HostView.WalIdentity> logOn(Address host, ClusterState seen) {
-        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+        return seen.wal(host);
     }
 
     private static List<Member> listedBy(Answered view) {

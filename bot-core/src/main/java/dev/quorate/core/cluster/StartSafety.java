@@ -58,8 +58,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     /// Returns nothing for a host without a log.
     public Optional<Defect> defect() {
-        return seen.facts(host())
-                .flatMap(HostView.Facts::data)
+        return seen.data(host())
                 .flatMap(data -> data.wal().flatMap(log -> {
                     if (new Electorate(seen, start, log.cluster()).hasBegunAnew(data)) {
                         return Optional.of(Defect.EMPTY);
@@ -71,11 +70,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     }
 
     public StartVerdict verdict() {
-        return seen.facts(host())
-                .flatMap(HostView.Facts::data)
-                .map(this::objection)
-                .orElseGet(this::unread)
-                .orElseGet(StartVerdict.Safe::new);
+        return seen.data(host()).map(this::objection).orElseGet(this::unread).orElseGet(StartVerdict.Safe::new);
     }
 
     private Optional<StartVerdict> objection(DataDirectory data) {

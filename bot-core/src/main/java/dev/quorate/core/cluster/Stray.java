@@ -39,8 +39,7 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
     /// Whether a host holds what a stopped stray leaves: data under another cluster id, whose newest change the cluster
     /// has too. Any other data under such an id may be another cluster's only copy.
     public static boolean isCovered(ClusterState seen, ClusterHealth.Clear health, Address host) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
+        return seen.data(host)
                 .filter(data -> data.wal()
                         .filter(log -> !log.cluster().equals(health.id()))
                         .isPresent())

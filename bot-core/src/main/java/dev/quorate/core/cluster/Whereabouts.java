@@ -20,10 +20,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
                 seen.answeringAs(member.id()).map(view -> view.endpoint().address());
         var hosts = seen.hosts().stream()
                 .filter(host -> answering.map(host.address()::equals).orElse(true))
-                .filter(host -> host.seen()
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(HostView.DataDirectory::wal)
-                        .equals(log))
+                .filter(host -> host.wal().equals(log))
                 .toList();
         return hosts.size() == 1
                 ? hosts.getFirst()
@@ -34,10 +31,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
 
     /// Finds the voters of the last known member list by the logs on the hosts.
     public static List<Whereabouts> ofStoredVoters(ClusterState seen) {
-        var logs = seen.hosts().stream()
-                .flatMap(
-                        host -> host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal).stream())
-                .toList();
+        var logs = seen.hosts().stream().flatMap(host -> host.wal().stream()).toList();
         return seen.lastMemberList().stream()
                 .filter(member -> member.voter() && !member.peerUrls().isEmpty())
                 .flatMap(member -> logs.stream()

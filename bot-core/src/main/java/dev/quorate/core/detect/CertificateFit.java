@@ -16,6 +16,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.SettingNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -162,7 +163,7 @@ final class CertificateFit implements Detector {
         var hasAnother = member.unit()
                 .flatMap(unit -> unit.setting("ETCD_PEER_CLIENT_CERT_FILE")
                         .or(() -> unit.configFile()
-                                .map(file -> file.settings().get("peer-transport-security.client-cert-file"))))
+                                .map(file -> file.settings().get(SettingNames.toConfigKey("peer-client-cert-file")))))
                 .isPresent();
         var asClient = UsedCertificate.find(member, Role.PEER_CA).isPresent() && !hasAnother;
         return UsedCertificate.find(member, Role.PEER)

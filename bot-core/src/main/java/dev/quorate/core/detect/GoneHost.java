@@ -52,10 +52,7 @@ final class GoneHost {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> new Copies(seen, clear).lost().isPresent();
             case ClusterHealth.NoQuorum _ ->
-                seen.facts(host)
-                                .flatMap(HostView.Facts::data)
-                                .filter(data -> !data.tellsWhoItIs())
-                                .isPresent()
+                seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
                         || new StartSafety(seen, StartRequest.toRejoin(host, seen))
                                 .defect()
                                 .isPresent();

@@ -53,8 +53,7 @@ public record LastResort(ClusterState seen) {
     private boolean mayHaveData(Address host) {
         return Copy.on(host, seen)
                 .map(copy -> !copy.isEmpty() || isNeverWritten())
-                .orElseGet(() -> seen.facts(host)
-                        .flatMap(HostView.Facts::data)
+                .orElseGet(() -> seen.data(host)
                         .filter(data -> data.wal().isPresent() && !data.damaged())
                         .isPresent());
     }

@@ -295,8 +295,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 ? "etcd on " + host + " began again with an empty disk, so its higher revision is of another history."
                 : "The damaged data on " + host + " may go further, but etcd cannot start from it.";
         return seen.unit(host)
-                .flatMap(unit -> seen.facts(host)
-                        .flatMap(HostView.Facts::data)
+                .flatMap(unit -> seen.data(host)
                         .map(data -> new Cure.ByHand(
                                 why + " On " + host + ", set it aside. This deletes nothing.",
                                 unit.stopCommand(),

@@ -94,7 +94,7 @@ final class MissingData implements Detector {
     private static List<Cure> givingUp(Address host, Copies copies) {
         var seen = copies.seen();
         var unit = seen.unit(host).orElseThrow();
-        var data = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow();
+        var data = seen.data(host).orElseThrow();
         var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
         return List.of(
                 new Cure.ByHand(

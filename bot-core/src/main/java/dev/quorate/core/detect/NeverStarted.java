@@ -155,8 +155,7 @@ final class NeverStarted implements Detector {
 
     /// A restore gives a member its data before its first start. It then only has to be started.
     private static boolean hasItsLog(Member member, ClusterState seen) {
-        return seen.facts(member.address())
-                .flatMap(HostView.Facts::data)
+        return seen.data(member.address())
                 .filter(data ->
                         data.database().filter(stored -> stored.revision() > 1).isPresent())
                 .flatMap(HostView.DataDirectory::wal)

@@ -8,7 +8,6 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.MemberQuota;
@@ -137,7 +136,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
     }
 
     private Optional<DatabaseEnd> stored(Address source) {
-        return host.seen().facts(source).flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
+        return host.seen().data(source).flatMap(DataDirectory::database);
     }
 
     private Optional<EndpointView.Answered> answer(Address source) {

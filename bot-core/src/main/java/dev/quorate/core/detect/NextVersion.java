@@ -160,6 +160,6 @@ record NextVersion(ClusterState seen, StartRequest start) {
     }
 
     private Optional<DatabaseEnd> database(Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
+        return seen.data(host).flatMap(DataDirectory::database);
     }
 }

@@ -116,12 +116,7 @@ final class PeerScheme implements Detector {
     }
 
     private static Optional<MemberId> id(Patient member) {
-        return member.id()
-                .or(() -> member.seen()
-                        .facts(member.host())
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(HostView.DataDirectory::wal)
-                        .map(HostView.WalIdentity::member));
+        return member.id().or(() -> member.seen().wal(member.host()).map(HostView.WalIdentity::member));
     }
 
     private static Finding finding(Mismatch one, List<Mismatch> all) {

@@ -69,17 +69,12 @@ final class SecondHistory {
 
     private static boolean isFoundedAfter(Snapshot snapshot, Address host, ClusterState seen) {
         return born(host, seen).filter(snapshot.at()::isBefore).isPresent()
-                && data(host, seen)
-                        .flatMap(HostView.DataDirectory::wal)
+                && seen.wal(host)
                         .filter(log -> Lineage.isFounder(log.member(), seen))
                         .isPresent();
     }
 
     private static Optional<Instant> born(Address host, ClusterState seen) {
-        return data(host, seen).flatMap(HostView.DataDirectory::times).flatMap(DataTimes::born);
-    }
-
-    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
-        return seen.facts(host).flatMap(HostView.Facts::data);
+        return seen.data(host).flatMap(HostView.DataDirectory::times).flatMap(DataTimes::born);
     }
 }

@@ -59,7 +59,7 @@ record SetAsideData(ClusterState seen) {
 
     private List<Cure> recovering(AsideCopy aside, HostView.UnitFacts unit) {
         var host = aside.host();
-        var data = seen.facts(host).flatMap(HostView.Facts::data).orElseThrow();
+        var data = seen.data(host).orElseThrow();
         var focus = focusOn(host, unit, data);
         var lines = new ArrayList<>(List.of(unit.stopCommand()));
         if (data.hasMember()) {

@@ -206,8 +206,7 @@ final class Reboots {
         var suffix = aside.get().suffix();
         var focus = plan.focusOf(plan.step(repeat.step())).orElseThrow();
         return observer.atData(seen)
-                .facts(host)
-                .flatMap(HostView.Facts::data)
+                .data(host)
                 .filter(Reboots::mayHoldKeys)
                 .map(_ -> "etcd started there by itself, and " + directory + "/member may hold writes that exist"
                         + " nowhere else. To go on without them, type on " + host + " `" + focus.moveAside(suffix)

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
@@ -215,7 +214,7 @@ record StepAttempt(Plan plan, Mark mark) {
                         && health.id().equals(plan.clusterId()))
                 || seen.hosts().stream()
                         .filter(host -> Lineage.logOn(host).equals(Optional.of(plan.clusterId())))
-                        .flatMap(host -> host.seen().flatMap(HostView.Facts::data).stream())
+                        .flatMap(host -> host.data().stream())
                         .anyMatch(data -> data.end().map(end -> end.term() > 1).orElse(!data.damaged()));
     }
 

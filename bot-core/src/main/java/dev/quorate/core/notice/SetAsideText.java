@@ -3,7 +3,6 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataExtent;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -26,10 +25,7 @@ public final class SetAsideText {
 
     /// The note for the record, from an observation of the stopped member right before its data is renamed.
     public static Optional<String> note(ClusterState seen, Address host) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
-                .flatMap(DataExtent::of)
-                .map(extent -> EXTENT + extent.words());
+        return seen.data(host).flatMap(DataExtent::of).map(extent -> EXTENT + extent.words());
     }
 
     private static boolean putsBack(Undo undo) {

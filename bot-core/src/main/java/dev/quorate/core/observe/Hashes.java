@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.port.Clock;
@@ -110,8 +109,7 @@ record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
     private void readAhead(ClusterState seen, MemberData one) {
         var host = one.endpoint().address();
         if (one.bytes() > EtcdReader.LARGE_BYTES) {
-            seen.facts(host)
-                    .flatMap(HostView.Facts::data)
+            seen.data(host)
                     .ifPresent(data -> hosts.ifPresent(reader -> reader.readAhead(host, data.path(), deadline(one))));
         }
     }

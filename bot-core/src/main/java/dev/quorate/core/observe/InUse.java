@@ -50,7 +50,7 @@ record InUse(HostReader hosts, boolean forElection) {
     }
 
     private Optional<LogRead.Read> read(Address host, ClusterState seen) {
-        return data(host, seen)
+        return seen.data(host)
                 .flatMap(data -> hosts.readLogInUse(host, data.path(), READING) instanceof LogRead.Read read
                         ? Optional.of(read)
                         : Optional.empty());
@@ -77,15 +77,11 @@ record InUse(HostReader hosts, boolean forElection) {
 
     private boolean isSilent(Address host, ClusterState seen) {
         return seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
-                && data(host, seen)
+                && seen.data(host)
                         .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
                         .flatMap(HostView.DataDirectory::wal)
                         .filter(log -> seen.answeringAs(log.member()).isEmpty()
                                 || (forElection && seen.health() instanceof ClusterHealth.NoQuorum))
                         .isPresent();
-    }
-
-    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
-        return seen.facts(host).flatMap(HostView.Facts::data);
     }
 }

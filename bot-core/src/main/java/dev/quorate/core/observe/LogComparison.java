@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
@@ -56,8 +55,7 @@ record LogComparison(HostReader hosts) {
                 .limit(MOST_ASKED)
                 .toList();
         for (var host : voters) {
-            var answer = seen.facts(host)
-                    .flatMap(HostView.Facts::data)
+            var answer = seen.data(host)
                     .filter(data -> isOf(health.id(), data))
                     .map(data -> hosts.hasLogged(host, data.path(), entry, READING))
                     .filter(shared -> shared != Shared.UNKNOWN);

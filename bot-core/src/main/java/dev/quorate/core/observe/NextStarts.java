@@ -157,9 +157,7 @@ record NextStarts(ClusterReader cluster, Clock clock) {
     private static List<Probe> probes(Address host, ClusterState seen, boolean mayRunImage) {
         var probes = new ArrayList<>(new StartNeeds(host, seen.unit(host).orElseThrow()).all(mayRunImage));
         if (risingTo36(host, seen).isPresent()) {
-            seen.facts(host)
-                    .flatMap(HostView.Facts::data)
-                    .ifPresent(data -> probes.add(new Probe.WithoutV2(host, data.path())));
+            seen.data(host).ifPresent(data -> probes.add(new Probe.WithoutV2(host, data.path())));
         }
         return probes;
     }

@@ -64,7 +64,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
 
     /// Reads what undone lone starts have left on this host, and keeps what may hold writes of its own.
     private Stream<AsideCopy> stranded(HostView host, ClusterState seen) {
-        var own = host.seen().flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
+        var own = host.data().flatMap(DataDirectory::database);
         return KeptCopies.pathsOn(host).stream()
                 .filter(path -> path.endsWith(KeptCopies.LONE))
                 .flatMap(path -> {

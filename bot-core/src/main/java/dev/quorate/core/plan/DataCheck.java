@@ -253,17 +253,14 @@ public sealed interface DataCheck extends Check {
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
-                .filter(HostView.DataDirectory::damaged)
-                .isPresent();
+        return seen.data(host).filter(HostView.DataDirectory::damaged).isPresent();
     }
 
     private static Optional<Copy> stored(ClusterState seen, Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(data -> Copy.of(data, seen.lineage()));
+        return seen.data(host).flatMap(data -> Copy.of(data, seen.lineage()));
     }
 
     private static Optional<LogEnd> end(ClusterState seen, Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::end);
+        return seen.data(host).flatMap(HostView.DataDirectory::end);
     }
 }

@@ -79,10 +79,7 @@ final class Looking {
     }
 
     static Verdict atData(ClusterState seen, Address host, Function<HostView.DataDirectory, Verdict> question) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
-                .map(question)
-                .orElseGet(() -> Verdict.not(unseen(seen, host)));
+        return seen.data(host).map(question).orElseGet(() -> Verdict.not(unseen(seen, host)));
     }
 
     private static String unseen(ClusterState seen, Address host) {

@@ -85,8 +85,7 @@ public sealed interface RecoveryCheck extends Check {
 
         /// Returns the directory if nothing that is in it is left to read.
         private static Optional<HostView.DataDirectory> read(ClusterState seen, Address host) {
-            return seen.facts(host)
-                    .flatMap(HostView.Facts::data)
+            return seen.data(host)
                     .filter(data -> data.wal().isEmpty() || data.end().isPresent() || data.damaged());
         }
 
@@ -115,8 +114,7 @@ public sealed interface RecoveryCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             var committed = new DataCheck.LogCommitted(host).on(seen);
-            var isReproducible = seen.facts(host)
-                    .flatMap(HostView.Facts::data)
+            var isReproducible = seen.data(host)
                     .flatMap(HostView.DataDirectory::database)
                     .filter(DatabaseEnd::reproducible)
                     .isPresent();
@@ -276,8 +274,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            var votes = seen.facts(host)
-                    .flatMap(HostView.Facts::data)
+            var votes = seen.data(host)
                     .flatMap(HostView.DataDirectory::database)
                     .filter(stored -> !stored.learners().contains(member))
                     .isPresent();

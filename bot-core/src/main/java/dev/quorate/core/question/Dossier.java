@@ -82,8 +82,7 @@ record Dossier(ClusterState seen, List<Finding> findings) {
             unit.dropIns().forEach(file -> lines.add("drop-in " + file.path()));
             SETTINGS.forEach(name -> unit.setting(name).ifPresent(value -> lines.add(name + "=" + value)));
         });
-        host.seen()
-                .flatMap(HostView.Facts::data)
+        host.data()
                 .ifPresent(data -> lines.add(data.path()
                         + (data.exists()
                                 ? " of " + data.owner() + ", mode " + data.mode() + ", holds " + data.entries()

@@ -43,7 +43,7 @@ public final class NamedHost {
     private static boolean isCalled(HostView host, String word, Optional<MemberId> id) {
         var names =
                 Stream.of(host.seen().map(HostView.Facts::hostName), host.unit().map(HostView.UnitFacts::memberName));
-        var wal = host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+        var wal = host.wal();
         return names.flatMap(Optional::stream).anyMatch(word::equalsIgnoreCase)
                 || (id.isPresent() && id.equals(wal.map(HostView.WalIdentity::member)));
     }

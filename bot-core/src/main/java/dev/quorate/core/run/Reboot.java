@@ -119,10 +119,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
         return step.action().effects().starts().isPresent()
                         && step.before() instanceof HostCheck.NoData(var host, _)
                         && run.begun() == run.mark().step()
-                        && seen.facts(host)
-                                .flatMap(HostView.Facts::data)
-                                .filter(data -> !data.tellsWhoItIs())
-                                .isPresent()
+                        && seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
                 ? Verdict.holds(host + " holds no log")
                 : before(run, step.before(), seen);
     }
@@ -142,7 +139,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     }
 
     private static Optional<HostView.WalIdentity> log(ClusterState seen, Address host) {
-        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+        return seen.wal(host);
     }
 
     private List<Repeat> repeats() {

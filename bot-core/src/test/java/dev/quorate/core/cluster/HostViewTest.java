@@ -154,7 +154,7 @@ class HostViewTest {
     }
 
     private static HostView.DataDirectory data(Consumer<SceneHost> bend) {
-        return host(bend).seen().flatMap(HostView.Facts::data).orElseThrow();
+        return host(bend).data().orElseThrow();
     }
 
     @Test

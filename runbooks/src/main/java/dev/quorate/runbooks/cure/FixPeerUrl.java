@@ -122,11 +122,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                 found.host().value(),
                 new HostCheck.HoldsLog(
                         found.host(),
-                        now.seen()
-                                .facts(found.host())
-                                .flatMap(HostView.Facts::data)
-                                .orElseThrow()
-                                .path(),
+                        now.seen().data(found.host()).orElseThrow().path(),
                         new HostView.WalIdentity(member.id(), now.health().id())),
                 new Action.UpdatePeerUrl(member.id(), url),
                 new ClusterCheck.PeerUrlIs(member.id(), url),

@@ -69,8 +69,7 @@ public record LostCluster(ClusterState seen) {
     }
 
     private boolean isProxy(Address address) {
-        return seen.facts(address)
-                .flatMap(HostView.Facts::data)
+        return seen.data(address)
                 .filter(data -> data.hasProxy() && data.wal().isEmpty())
                 .isPresent();
     }
@@ -82,8 +81,7 @@ public record LostCluster(ClusterState seen) {
                 && seen.unit(address)
                         .filter(unit -> unit.stopped() && unit.enablement().equals("disabled"))
                         .isPresent()
-                && seen.facts(address)
-                        .flatMap(HostView.Facts::data)
+                && seen.data(address)
                         .filter(data ->
                                 data.wal().isEmpty() && data.entries().stream().anyMatch(Stamp::isAside))
                         .isPresent();
@@ -312,10 +310,7 @@ public record LostCluster(ClusterState seen) {
     private Arithmetic.Seat seat(Address address) {
         var place =
                 places().stream().filter(one -> one.address().equals(address)).findFirst();
-        var id = seen.facts(address)
-                .flatMap(HostView.Facts::data)
-                .flatMap(HostView.DataDirectory::wal)
-                .map(HostView.WalIdentity::member);
+        var id = seen.wal(address).map(HostView.WalIdentity::member);
         var url = place.map(this::peerUrl)
                 .orElseGet(() -> new Url(seen.endpoints().getFirst().endpoint().scheme(), address.value(), PEER_PORT));
         var serves = seen.answered().stream()

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.DataExtent;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
@@ -67,8 +66,7 @@ record RevisionJump(LostCluster cluster, List<EtcdHost> founders, NewCluster.Sou
                         seen.aside().stream().map(AsideCopy::revision),
                         seen.answered().stream().map(view -> view.status().revision()),
                         seen.hosts().stream()
-                                .flatMap(host ->
-                                        host.seen().flatMap(HostView.Facts::data).flatMap(DataExtent::of).stream())
+                                .flatMap(host -> host.data().flatMap(DataExtent::of).stream())
                                 .map(DataExtent::revision))
                 .flatMap(revisions -> revisions)
                 .reduce(0L, Math::max);

@@ -49,10 +49,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     static Optional<MemberHost> of(HostView view, Arithmetic members, ClusterState seen) {
-        var logged = view.seen()
-                .flatMap(HostView.Facts::data)
-                .flatMap(HostView.DataDirectory::wal)
-                .map(HostView.WalIdentity::member);
+        var logged = view.wal().map(HostView.WalIdentity::member);
         var seat = members.seats().stream()
                 .filter(one -> one.peerUrl().address().equals(view.address()))
                 .findFirst()

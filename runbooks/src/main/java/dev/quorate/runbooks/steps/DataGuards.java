@@ -104,8 +104,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         var lead = "I cannot confirm that the cluster has the last writes of " + host;
         var risk = ". They are only missing if the other members' disks were rolled back";
         return now.seen()
-                .facts(host)
-                .flatMap(HostView.Facts::data)
+                .data(host)
                 .filter(data -> data.wal().isPresent())
                 .flatMap(data -> data.database().isEmpty()
                         ? Optional.of(lead + ", because I could not read its database" + risk)
@@ -141,10 +140,6 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     }
 
     private String directory(Address host) {
-        return now.seen()
-                .facts(host)
-                .flatMap(HostView.Facts::data)
-                .map(HostView.DataDirectory::path)
-                .orElse("");
+        return now.seen().data(host).map(HostView.DataDirectory::path).orElse("");
     }
 }

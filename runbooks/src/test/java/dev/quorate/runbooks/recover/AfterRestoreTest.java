@@ -86,10 +86,7 @@ class AfterRestoreTest {
             assertThat(afterBoot)
                     .hasSize(3)
                     .filteredOn(host -> !host.unit().orElseThrow().stopped())
-                    .allMatch(host -> host.seen()
-                            .flatMap(HostView.Facts::data)
-                            .orElseThrow()
-                            .tellsWhoItIs());
+                    .allMatch(host -> host.data().orElseThrow().tellsWhoItIs());
         }
     }
 
