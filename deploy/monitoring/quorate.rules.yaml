@@ -79,7 +79,7 @@ groups:
         for: 1h
         labels: {severity: warning, origin: quorate}
         annotations:
-          summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} was restored in a drill for 8 days. Ask Quorate for `snapshots`.
+          summary: No snapshot of {{ or $labels.exported_cluster $labels.cluster }} passed a restore test for 8 days. Ask Quorate for `snapshots`.
       # These findings leave the cluster's state at `healthy`. The bot knows the schedule, so no age is set here.
       - alert: QuorateSnapshotTrouble
         expr: max by (job, cluster, exported_cluster, code) (quorate_findings{code=~"snapshot-.+", severity="warning"}) > 0 unless on (job, cluster, exported_cluster) quorate_cluster_quiet == 1

@@ -46,7 +46,7 @@ public record EtcdPrograms(List<Path> folders) {
     /// Says which programs are missing for this version, as a clause.
     public static String lacking(Version wanted) {
         return "I lack " + (wanted.isAtLeast(3, 6, 0) ? "etcd, etcdctl or etcdutl " : "etcd or etcdctl ")
-                + wanted.major() + "." + wanted.minor() + " for a drill";
+                + wanted.major() + "." + wanted.minor() + " for a restore test";
     }
 
     private Optional<Program> find(String name, String question, Version wanted) throws InterruptedException {

@@ -78,7 +78,7 @@ final class CallThreads implements AutoCloseable {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a look or a call failed in a way it must not", e);
+            throw new IllegalStateException("an observation or a call failed in a way it must not", e);
         } finally {
             under.cancel(true);
         }

@@ -45,7 +45,7 @@ record Exam(HostView.Reached host, Redaction redaction) {
                     ? Optional.of(new ExamReading(report, redaction).exam(certificates()))
                     : Optional.empty();
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers to an examination makes no sense", host.address(), e);
+            LOG.warn("what {} answers to the diagnostic script makes no sense", host.address(), e);
             return Optional.empty();
         }
     }

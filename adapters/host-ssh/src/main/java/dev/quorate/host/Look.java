@@ -106,7 +106,7 @@ final class Look {
             return briefly(host, link, focus, deadline)
                     .orElseGet(() -> toView(host, fullLook(host, link, focus, deadline), start));
         } catch (RuntimeException e) {
-            LOG.warn("what {} answers to a look makes no sense", host, e);
+            LOG.warn("what {} answers to an observation makes no sense", host, e);
             return toView(host, UNREADABLE, start);
         }
     }

@@ -86,7 +86,7 @@ public final class Lease {
     }
 
     JournalException refused(PostgresqlAddress journal) {
-        return new JournalException("this bot does not lead in the journal " + journal + " any more: " + whyLost());
+        return new JournalException("this bot does not lead in the store " + journal + " any more: " + whyLost());
     }
 
     boolean giveBack() {

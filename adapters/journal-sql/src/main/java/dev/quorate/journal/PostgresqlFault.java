@@ -20,7 +20,7 @@ final class PostgresqlFault {
             return known;
         }
         return state(fault)
-                .<RuntimeException>map(state -> new JournalException("the journal " + journal + clause(state), fault))
+                .<RuntimeException>map(state -> new JournalException("the store " + journal + clause(state), fault))
                 .orElseGet(() -> fault instanceof RuntimeException bug ? bug : new IllegalStateException(fault));
     }
 

@@ -51,7 +51,7 @@ public final class PostgresqlJournal extends SqlJournal {
 
     /// The lease by which this bot leads.
     public Lease lease() {
-        return lease.orElseThrow(() -> new JournalException("the journal " + address + " was opened for reading only"));
+        return lease.orElseThrow(() -> new JournalException("the store " + address + " was opened for reading only"));
     }
 
     /// Releases the lease, so that another bot can lead immediately. Call it only when nothing is in progress.
@@ -112,7 +112,7 @@ public final class PostgresqlJournal extends SqlJournal {
 
     private void refuseIfClosed() {
         if (pool.isClosed()) {
-            throw new JournalException("the journal " + address + " is closed");
+            throw new JournalException("the store " + address + " is closed");
         }
     }
 
@@ -129,6 +129,6 @@ public final class PostgresqlJournal extends SqlJournal {
     /// Gives up leadership. Unless the lease was released first, the next bot waits until the lease expires.
     @Override
     public void close() {
-        lease.ifPresentOrElse(held -> held.lose("the journal was closed"), pool::close);
+        lease.ifPresentOrElse(held -> held.lose("the store was closed"), pool::close);
     }
 }

@@ -54,7 +54,7 @@ final class PostgresqlServer {
             for (var setting : List.of("fsync", "full_page_writes")) {
                 try (var answer = statement.executeQuery("show " + setting)) {
                     if (!answer.next() || !answer.getString(1).equals("on")) {
-                        throw new JournalException("the journal " + address + " is on a server with " + setting
+                        throw new JournalException("the store " + address + " is on a server with " + setting
                                 + " switched off, which loses records when the power goes; switch it on");
                     }
                 }

@@ -18,11 +18,11 @@ record Signing(String store, Jdbi database, Signatures signatures) {
     void refuseOtherKey() {
         mark().ifPresent(mark -> {
             if (!signatures.isOn()) {
-                throw new JournalException("the journal " + store + " is signed, and this bot has no key for it; write"
+                throw new JournalException("the store " + store + " is signed, and this bot has no key for it; write"
                         + " store-key-file, with the key that the other bots have");
             }
             if (!isOurs(mark)) {
-                throw new JournalException("the journal " + store + " is signed with another key than this bot has;"
+                throw new JournalException("the store " + store + " is signed with another key than this bot has;"
                         + " give each bot the same store-key-file");
             }
         });
@@ -35,7 +35,7 @@ record Signing(String store, Jdbi database, Signatures signatures) {
         }
         if (mark().filter(this::isOurs).isEmpty()) {
             if (marker.isSigned() && hasEvents()) {
-                throw new JournalException("the journal " + store + " was signed and is not any more: somebody changed"
+                throw new JournalException("the store " + store + " was signed and is not any more: somebody changed"
                         + " it, or put an older copy back. " + marker.howToTrust());
             }
             if (!marker.mayReplaceKey()) {
@@ -67,7 +67,7 @@ record Signing(String store, Jdbi database, Signatures signatures) {
             return Optional.empty();
         });
         if (events > 0) {
-            LOG.info("signed the journal {} as it stood, {} events", store, events);
+            LOG.info("signed the store {} as it stood, {} events", store, events);
         }
     }
 

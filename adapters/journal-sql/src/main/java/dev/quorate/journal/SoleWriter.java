@@ -55,7 +55,7 @@ final class SoleWriter implements AutoCloseable {
     }
 
     private static JournalException taken(Path journal) {
-        return new JournalException("the journal " + journal
+        return new JournalException("the store " + journal
                 + " is in use by another Quorate; stop that one first, because both would execute the same runs");
     }
 

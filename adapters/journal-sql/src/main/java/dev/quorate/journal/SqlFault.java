@@ -26,7 +26,7 @@ final class SqlFault {
             return known;
         }
         return clause(root(fault))
-                .<RuntimeException>map(clause -> new JournalException("the journal " + file + clause, fault))
+                .<RuntimeException>map(clause -> new JournalException("the store " + file + clause, fault))
                 .orElseGet(() -> fault instanceof RuntimeException bug ? bug : new IllegalStateException(fault));
     }
 
@@ -38,7 +38,7 @@ final class SqlFault {
     }
 
     static JournalException damaged(Path file) {
-        return new JournalException("the journal " + file + clause(SQLiteErrorCode.SQLITE_CORRUPT));
+        return new JournalException("the store " + file + clause(SQLiteErrorCode.SQLITE_CORRUPT));
     }
 
     private static Optional<String> clause(Throwable root) {
@@ -60,7 +60,7 @@ final class SqlFault {
 
     private static String clause(SQLiteErrorCode code) {
         return switch (family(code)) {
-            case SQLITE_NOTADB -> " is not a journal: the file holds something else";
+            case SQLITE_NOTADB -> " is not a store: the file holds something else";
             case SQLITE_CORRUPT -> " is damaged: restore it from a backup";
             case SQLITE_FULL -> " cannot be written: the disk is full";
             case SQLITE_READONLY -> " cannot be written: the file or its directory is read-only for us";

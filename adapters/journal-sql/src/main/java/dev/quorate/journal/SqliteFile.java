@@ -35,12 +35,12 @@ final class SqliteFile {
 
     static DataSource forReading(Path file) throws IOException {
         if (Files.notExists(file) || Files.isDirectory(file)) {
-            throw new JournalException("there is no journal " + file);
+            throw new JournalException("there is no store " + file);
         }
         // Behind a closed folder, a file is neither known to exist nor known not to.
         if (!Files.isReadable(file)) {
             throw new JournalException(
-                    "you may not read the journal " + file + ". Run this with sudo, or as the bot's user.");
+                    "you may not read the store " + file + ". Run this with sudo, or as the bot's user.");
         }
         unpackInto(nativeCode(file));
         var config = new SQLiteConfig();

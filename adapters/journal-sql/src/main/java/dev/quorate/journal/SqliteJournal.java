@@ -121,7 +121,7 @@ public final class SqliteJournal extends SqlJournal {
     @Override
     <T> T query(Supplier<T> query) {
         if (pool.isClosed()) {
-            throw new JournalException("the journal " + file + " is closed");
+            throw new JournalException("the store " + file + " is closed");
         }
         try {
             return query.get();
@@ -138,7 +138,7 @@ public final class SqliteJournal extends SqlJournal {
     @Override
     <T> T write(Supplier<T> change) {
         if (right.isEmpty()) {
-            throw new JournalException("the journal " + file + " was opened for reading only");
+            throw new JournalException("the store " + file + " was opened for reading only");
         }
         // Checks while holding the only connection, so a waiting write sees whether the previous one failed.
         return query(() -> database.withHandle(_ -> watched(change)));

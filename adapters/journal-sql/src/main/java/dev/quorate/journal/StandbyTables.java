@@ -32,7 +32,7 @@ final class StandbyTables extends SqlJournal {
 
     @Override
     <T> T write(Supplier<T> change) {
-        throw new JournalException("this bot stands by, so it writes nothing of a run in the journal " + address);
+        throw new JournalException("this bot stands by, so it writes nothing of a run in the store " + address);
     }
 
     /// Serializes the writes of all bots, because numbers are assigned within the transaction.

@@ -32,11 +32,11 @@ final class StateFiles {
             return true;
         }
         if (!Files.isRegularFile(file)) {
-            throw new JournalException("the journal " + file + " is not a file");
+            throw new JournalException("the store " + file + " is not a file");
         }
         // An initialized store is never empty. Starting over here would forget open runs.
         if (Files.size(file) == 0) {
-            throw new JournalException("the journal " + file
+            throw new JournalException("the store " + file
                     + " is an empty file: restore it from a backup, or remove it to begin a new one");
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(OURS));
@@ -62,7 +62,7 @@ final class StateFiles {
     static Path directory(Path file) {
         var parent = file.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new JournalException("the journal cannot be " + file);
+            throw new JournalException("the store cannot be " + file);
         }
         return parent;
     }

@@ -50,7 +50,7 @@ final class FullDiskTest {
             allowPages(pool, 60);
             assertThatThrownBy(() -> appendUntilFull(tables))
                     .satisfies(fault -> assertThat(SqlFault.of(file, (Exception) fault))
-                            .hasMessage("the journal " + file + " cannot be written: the disk is full"));
+                            .hasMessage("the store " + file + " cannot be written: the disk is full"));
             var kept = tables.entries(RUN);
             assertThat(kept).hasSizeGreaterThan(1);
             allOrNothing(database, kept.size());

@@ -111,7 +111,7 @@ final class LeaseTest {
         assertThat(old.lease().isHeld()).isTrue();
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
                 .isInstanceOf(JournalException.class)
-                .hasMessage("this bot does not lead in the journal " + address + " any more: another bot leads");
+                .hasMessage("this bot does not lead in the store " + address + " any more: another bot leads");
         assertThatThrownBy(() -> old.inbox().left(Instant.EPOCH)).isInstanceOf(JournalException.class);
         assertThat(old.lease().isHeld()).isFalse();
         assertThat(young.entries(RUN)).hasSize(1);
@@ -341,10 +341,10 @@ final class LeaseTest {
         var other = postgres.database();
         postgres.sql(other.database(), "create table invoice (id integer)");
         assertThatThrownBy(() -> Standby.at(other, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
-                .hasMessage("the journal " + other + " is a database of another program");
+                .hasMessage("the store " + other + " is a database of another program");
         var missing = postgres.address("nowhere");
         assertThatThrownBy(() -> Standby.at(missing, Postgres.PASSWORD, Optional.empty(), "ada", TIMING, adasTime))
-                .hasMessage("the journal " + missing
+                .hasMessage("the store " + missing
                         + " cannot be opened: there is no database of that name; create it first");
     }
 

@@ -39,7 +39,7 @@ final class NoSpaceTest {
             var before = events;
             var acknowledged = acknowledged(file, blocks);
             assertThat(acknowledged.count()).isGreaterThan(before);
-            var why = "the journal " + file + " cannot be read or written: the disk reports an error";
+            var why = "the store " + file + " cannot be read or written: the disk reports an error";
             assertThat(acknowledged.words())
                     .containsExactly(why, why + "; nothing is written until the bot is restarted", why);
             try (var journal = SqliteJournal.open(file)) {

@@ -86,7 +86,7 @@ final class OpeningTest {
         var garbage = new byte[20_000];
         new Random(1).nextBytes(garbage);
         Files.write(file, garbage);
-        refused().hasMessage("the journal " + file + " is not a journal: the file holds something else");
+        refused().hasMessage("the store " + file + " is not a store: the file holds something else");
         assertThat(Files.readAllBytes(file)).isEqualTo(garbage);
     }
 
@@ -124,7 +124,7 @@ final class OpeningTest {
     @Test
     void a_first_start_that_fails_does_not_keep_the_second_from_beginning_a_journal() throws Exception {
         try (var first = Appender.within(0, file)) {
-            assertThat(first.hears()).startsWith("the journal " + file + " cannot be");
+            assertThat(first.hears()).startsWith("the store " + file + " cannot be");
         }
         assertThat(file).doesNotExist();
         begun().close();
@@ -139,7 +139,7 @@ final class OpeningTest {
     @Test
     void a_place_where_nothing_can_be_written_is_named() {
         file = Path.of("/proc/quorate/journal.db");
-        refused().hasMessageContaining("the journal /proc/quorate/journal.db cannot be used");
+        refused().hasMessageContaining("the store /proc/quorate/journal.db cannot be used");
     }
 
     @Test
@@ -163,7 +163,7 @@ final class OpeningTest {
     void after_a_refusal_the_file_can_be_opened_again() throws Exception {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "not yet a database, and long enough to be no empty header either".repeat(20));
-        refused().hasMessageContaining("is not a journal");
+        refused().hasMessageContaining("is not a store");
         Files.delete(file);
         begun().close();
     }

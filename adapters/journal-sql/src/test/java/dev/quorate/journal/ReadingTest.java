@@ -59,7 +59,7 @@ final class ReadingTest {
         var file = directory.resolve("journal.db");
         assertThatThrownBy(() -> SqliteJournal.openForReading(file))
                 .isInstanceOf(JournalException.class)
-                .hasMessage("there is no journal " + file);
+                .hasMessage("there is no store " + file);
         assertThat(file).doesNotExist();
     }
 }

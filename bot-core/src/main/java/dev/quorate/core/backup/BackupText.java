@@ -81,13 +81,13 @@ record BackupText(KnownSnapshots known, Backups ports, Schedule schedule) {
 
     private String undrilled(String why) {
         return lines(
-                "The restore drill of " + ports.cluster() + " did not finish: " + why + ".",
+                "The restore test of " + ports.cluster() + " did not finish: " + why + ".",
                 "I only read the snapshot through, and found no damage.",
                 ask("snapshots"));
     }
 
     String drilled(Snapshot snapshot) {
-        return "Restore drills of " + ports.cluster() + " work again. I restored " + name(snapshot) + ".";
+        return "Restore tests of " + ports.cluster() + " work again. I restored " + name(snapshot) + ".";
     }
 
     private String uncopied(String why) {

@@ -71,7 +71,7 @@ final class PlaceCalls {
             if (e.getCause() instanceof IOException failure) {
                 throw failure;
             }
-            throw new IllegalStateException("a call to the second place broke off", e);
+            throw new IllegalStateException("a call to the off-site storage broke off", e);
         } finally {
             watchdog.isLeftBehind = true;
         }

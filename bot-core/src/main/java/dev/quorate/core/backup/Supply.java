@@ -122,7 +122,7 @@ final class Supply {
                 .limit(MOST_NAMED)
                 .map(one -> one.fileName()
                         + (one.is(Proof.Kind.DAMAGED) ? " (damaged)" : " (revision " + one.revision() + ")"))
-                .collect(Collectors.joining(", ", "The newest in the second place are ", "."));
+                .collect(Collectors.joining(", ", "The newest off-site copies are ", "."));
     }
 
     private void fetch(Snapshot copy, Consumer<String> meanwhile) throws IOException {

@@ -20,7 +20,7 @@ final class DamagedSnapshot implements Detector {
             "snapshot-damaged",
             Layer.BOT,
             Severity.NOTE,
-            "The bot's newest snapshot failed its drill.",
+            "The bot's newest snapshot failed its restore test.",
             "The bot's disk, or the data of the member that sent it, is damaged.",
             "Check that disk, then `save snapshot`.");
 

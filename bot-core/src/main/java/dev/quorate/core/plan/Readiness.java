@@ -30,7 +30,7 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
     public String causes() {
         var more = obstacles.size() - MOST_SHOWN;
         return obstacles.stream().limit(MOST_SHOWN).map(Obstacle::cause).collect(Collectors.joining(" "))
-                + (more > 0 ? " " + more + " more of my trials failed." : "");
+                + (more > 0 ? " " + more + " more preflight checks failed." : "");
     }
 
     public String cures() {

@@ -48,7 +48,7 @@ public sealed interface RestartCheck extends Check {
             }
             return seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
                     ? Verdict.holds(words())
-                    : Verdict.not("I could not examine " + host + ", so I cannot tell whether etcd comes back there");
+                    : Verdict.not("I could not read " + host + ", so I cannot tell whether etcd comes back there");
         }
     }
 

@@ -64,9 +64,7 @@ record MemberLog() implements Question {
     private static Report unread(Address host, ClusterState seen) {
         var why = seen.host(host).orElse(null) instanceof HostView.Unreached unreached
                 ? "I cannot reach the host: " + unreached.why() + "."
-                : seen.exam().of(host).isPresent()
-                        ? "I found no lines of etcd there."
-                        : "I could not examine the host.";
+                : seen.exam().of(host).isPresent() ? "I found no lines of etcd there." : "I could not read the host.";
         return Report.of(List.of(
                         Row.headline("I have no log of " + host + "."),
                         Row.text(why),

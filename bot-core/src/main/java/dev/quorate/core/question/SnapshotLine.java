@@ -22,7 +22,9 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
                 .filter(found -> found.voters() > 1)
                 .map(SnapshotLine::agreement)
                 .ifPresent(sentences::add);
-        sentences.add(snapshot.proof().map(this::proof).orElse("Not drilled.")).add(places());
+        sentences
+                .add(snapshot.proof().map(this::proof).orElse("No restore test yet."))
+                .add(places());
         snapshot.login().sentence().ifPresent(sentences::add);
         snapshot.provenance().held().ifPresent(why -> sentences.add("I keep it, because afterwards " + why + "."));
         catalog.flaw(snapshot)

@@ -35,7 +35,7 @@ record SnapshotList() implements Question {
 
     @Override
     public String summary() {
-        return "my snapshots, with their age, proof and places";
+        return "my snapshots, with age, restore test and location";
     }
 
     @Override

@@ -104,7 +104,7 @@ final class AlertText {
             return Report.of(rows);
         }
         var next = topic.equals(Topic.SPACE) ? "space" : "diagnose";
-        rows.add(Report.Row.text("For a closer look, ask me:"));
+        rows.add(Report.Row.text("For the details, ask me:"));
         rows.add(Report.Row.command(next));
         return Report.of(rows).offering(List.of(next));
     }

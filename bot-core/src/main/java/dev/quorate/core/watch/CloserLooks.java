@@ -93,7 +93,8 @@ final class CloserLooks {
         } catch (TimeoutException _) {
             return Optional.empty();
         } catch (ExecutionException e) {
-            LOG.error("the look at the hosts of {} has failed", poll.seen().name(), e.getCause());
+            LOG.error(
+                    "the observation of the hosts of {} has failed", poll.seen().name(), e.getCause());
             hasHadItsRound = true;
             return Optional.empty();
         }

@@ -300,7 +300,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(2, TimeUnit.SECONDS)) {
-                LOG.warn("a look of the watch is still under way while I close");
+                LOG.warn("an observation of the watch is still under way while I close");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -572,7 +572,7 @@ class CheckTest {
                         Scene.of(3),
                         "holds",
                         "no member is blocked"),
-                row("not examined", new RestartCheck.ComesBack(HOST, "", 3), Scene.of(3), "not", "could not examine"),
+                row("not examined", new RestartCheck.ComesBack(HOST, "", 3), Scene.of(3), "not", "could not read"),
                 row(
                         "as it was",
                         new RestartCheck.Steady(Scene.id(2), "3.5.16"),

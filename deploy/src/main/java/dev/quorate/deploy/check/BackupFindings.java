@@ -55,7 +55,7 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
         }
         return Optional.of(wiring.programs()
                 .fitting(version.get())
-                .map(kit -> CheckLine.ok(about("drills use etcd " + kit.version() + " from " + kit.etcd())))
+                .map(kit -> CheckLine.ok(about("restore tests use etcd " + kit.version() + " from " + kit.etcd())))
                 .orElseGet(() -> CheckLine.warn(
                         about(EtcdPrograms.lacking(version.get()) + ", so they are only read"),
                         "unpack that release of etcd into a folder, and name it in `drill-with`")));

@@ -75,7 +75,7 @@ public final class Checkup {
                         found.addAll(awaited(List.of(snapshots), DRILL));
                         if (drills.isPresent()) {
                             var repairs = new Part(
-                                    "drill of " + name,
+                                    "preflight of " + name,
                                     executor.submit(() -> drills.get().of(connected)));
                             found.addAll(awaited(List.of(repairs), DRILL));
                         }

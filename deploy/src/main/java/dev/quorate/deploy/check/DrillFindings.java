@@ -54,7 +54,7 @@ record DrillFindings(ClusterState seen) {
         }
         if (tried.health().healthyVoters().size() < voters) {
             findings.add(CheckLine.warn(
-                    about("the drill is not complete while a voter is down"),
+                    about("the preflight checks are not complete while a voter is down"),
                     "run `quorate health " + seen.name() + "`"));
         }
         return findings;
@@ -101,6 +101,6 @@ record DrillFindings(ClusterState seen) {
     }
 
     private String about(String words) {
-        return "drill of " + seen.name() + ": " + words;
+        return "preflight of " + seen.name() + ": " + words;
     }
 }

@@ -57,7 +57,7 @@ public final class Drills {
             return configuration.clusters().stream()
                     .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.of(one.inventory())));
         } catch (JournalException e) {
-            LOG.debug("the drill goes without the record", e);
+            LOG.debug("the preflight checks go without the audit record", e);
             return Map.of();
         }
     }

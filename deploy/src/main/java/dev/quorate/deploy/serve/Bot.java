@@ -137,7 +137,7 @@ final class Bot {
         } else if (!configuration.clusters().stream()
                 .allMatch(cluster ->
                         configuration.watch().looksAt(cluster.inventory().name()))) {
-            opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
+            opened.push(Thread.ofVirtual().name("first observation").start(this::warmUp)::interrupt);
         }
         takeover.recover(engine, clock);
         engine.warnInStatus(reloads::warning);
@@ -238,7 +238,7 @@ final class Bot {
         try {
             engine.warmUp().forEach(LOG::info);
         } catch (RuntimeException e) {
-            LOG.error("the first look at the clusters broke off", e);
+            LOG.error("the first observation of the clusters failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -73,7 +73,7 @@ final class SnapshotThread implements AutoCloseable {
         try {
             ProgramDrill.sweep(wiring.drills());
         } catch (IOException e) {
-            LOG.warn("what an earlier drill left in {} cannot be removed", wiring.drills(), e);
+            LOG.warn("what an earlier restore test left in {} cannot be removed", wiring.drills(), e);
         }
     }
 

@@ -368,7 +368,7 @@ final class CheckupTest {
                 "store: sqlite:quorate.db",
                 "store: postgresql://quorate@127.0.0.1:1/quorate\nstore-password-file: etcd-password"));
         assertThat(lines())
-                .contains("fail  store: the journal postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the"
+                .contains("fail  store: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the"
                         + " server gives no connection, or is going down or starting  - check the database server;"
                         + " if the database is new, the first start of the bot creates its tables");
     }

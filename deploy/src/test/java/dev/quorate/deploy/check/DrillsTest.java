@@ -87,9 +87,9 @@ final class DrillsTest {
 
         assertThat(lines())
                 .containsExactly(
-                        "ok    drill of lab: `replace member` would work for 10.0.1.1, 10.0.1.2, 10.0.1.3",
-                        "ok    drill of lab: `recover cluster` would work from 10.0.1.1, 10.0.1.2, 10.0.1.3",
-                        "ok    drill of lab: `restore cluster` would work from lab-1.db");
+                        "ok    preflight of lab: `replace member` would work for 10.0.1.1, 10.0.1.2, 10.0.1.3",
+                        "ok    preflight of lab: `recover cluster` would work from 10.0.1.1, 10.0.1.2, 10.0.1.3",
+                        "ok    preflight of lab: `restore cluster` would work from lab-1.db");
         assertThat(tried).doesNotHaveDuplicates().hasAtLeastOneElementOfType(Probe.RestoreTool.class);
         assertThat(cluster.acts()).isEqualTo(before);
         assertThat(temporary.resolve("quorate.db")).doesNotExist();
@@ -97,7 +97,7 @@ final class DrillsTest {
 
     @Test
     void without_a_snapshot_the_hosts_are_tried_all_the_same() throws InterruptedException {
-        assertThat(lines().getLast()).startsWith("warn  drill of lab: `restore cluster` has no snapshot");
+        assertThat(lines().getLast()).startsWith("warn  preflight of lab: `restore cluster` has no snapshot");
 
         unmet = probe -> probe instanceof Probe.RestoreTool && probe.host().equals(SECOND);
 
@@ -135,8 +135,8 @@ final class DrillsTest {
         cluster.wipe(2);
 
         assertThat(lines())
-                .contains("ok    drill of lab: `replace member` would work for 10.0.1.2")
-                .anyMatch(line -> line.startsWith("warn  drill of lab: the drill is not complete"));
+                .contains("ok    preflight of lab: `replace member` would work for 10.0.1.2")
+                .anyMatch(line -> line.startsWith("warn  preflight of lab: the preflight checks are not complete"));
     }
 
     @Test

@@ -97,7 +97,7 @@ final class MainTest {
                 .toString();
         assertThat(quorate("serve", "--config", config)).isEqualTo(1);
         assertThat(err())
-                .isEqualTo("quorate: the journal postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the server"
+                .isEqualTo("quorate: the store postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the server"
                         + " gives no connection, or is going down or starting\n");
         assertThat(quorate("record", "list", "--config", config)).isEqualTo(1);
     }
@@ -107,7 +107,7 @@ final class MainTest {
         try (var _ = SqliteJournal.open(temporary.resolve("quorate.db"))) {
             assertThat(quorate("serve", "--config", config)).isEqualTo(1);
             assertThat(err())
-                    .startsWith("quorate: the journal FOLDER/quorate.db is in use by another Quorate")
+                    .startsWith("quorate: the store FOLDER/quorate.db is in use by another Quorate")
                     .hasLineCount(1);
         }
     }
@@ -181,7 +181,7 @@ final class MainTest {
     @Test
     void a_record_that_does_not_exist_is_one_line_and_exit_code_1() {
         assertThat(quorate("record", "list", "--config", config)).isEqualTo(1);
-        assertThat(err()).isEqualTo("quorate: there is no journal FOLDER/quorate.db\n");
+        assertThat(err()).isEqualTo("quorate: there is no store FOLDER/quorate.db\n");
     }
 
     @Test

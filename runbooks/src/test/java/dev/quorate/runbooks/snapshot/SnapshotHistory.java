@@ -254,7 +254,7 @@ final class SnapshotHistory {
         assertThat(truth.isOdd()).as(about).isFalse();
         assertThat(claims)
                 .contains("revision " + truth.revision()
-                        + (claims.contains("Not drilled") ? "" : ", " + truth.keys() + " key"))
+                        + (claims.contains("No restore test yet") ? "" : ", " + truth.keys() + " key"))
                 .doesNotStartWith("-");
         assertThat(claims.contains("On my disk") || claims.contains("Only on my disk"))
                 .as(about)

@@ -97,7 +97,7 @@ final class ClusterMetrics {
                 (row, to) -> to.flag(row.view().quietUntil().isPresent()));
         ofLook(
                 "quorate_cluster_last_look_timestamp_seconds",
-                "When the last look at the cluster began.",
+                "When the last observation of the cluster began.",
                 (seen, to) -> to.time(seen.at()));
     }
 
@@ -147,7 +147,7 @@ final class ClusterMetrics {
                         .ifPresent(to::time));
         gauge(
                 "quorate_last_proven_restore_timestamp_seconds",
-                "When a drill last restored a real etcd from a snapshot that is still kept.",
+                "When a restore test last restored a real etcd from a snapshot that is still kept.",
                 (row, to) -> row.firstCredible(row.snapshots()
                                 .filter(one -> one.is(Proof.Kind.RESTORED)
                                         && row.catalog().orElseThrow().isOnDisk(one))

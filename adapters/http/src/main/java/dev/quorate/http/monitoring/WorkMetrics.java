@@ -15,7 +15,7 @@ record WorkMetrics(Families out, Instant now) {
     void addAll(Leader leader) {
         out.gauge(
                 "quorate_watch_lag_seconds",
-                "How long the look that is most overdue has been due.",
+                "How long the observation that is most overdue has been due.",
                 to -> to.add(seconds(leader.board().lag())));
         runs(leader.activity().get());
         chats(leader.chats().get());

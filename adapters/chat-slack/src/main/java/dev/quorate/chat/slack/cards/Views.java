@@ -94,7 +94,7 @@ public final class Views {
         var lines = new ArrayList<>(List.of(
                 clusters.isEmpty()
                         ? Line.of("My configuration does not know your account, or no cluster has a room in Slack.")
-                        : Line.of("As of ").andTime(now).andMarked(". Write me `health` for a fresh look.")));
+                        : Line.of("As of ").andTime(now).andMarked(". Write me `health` for the current state.")));
         clusters.entrySet().stream()
                 .sorted(Comparator.comparing(cluster -> cluster.getValue().isEmpty()))
                 .forEach(cluster -> {
