@@ -20,7 +20,7 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     }
 
     /// The next step, in the order to follow it.
-    public List<Cure> next() {
+    public List<Cure> nextStep() {
         return first.map(Finding::cures).orElse(List.of());
     }
 
@@ -33,18 +33,18 @@ public record Advice(List<Finding> findings, Optional<Finding> first) {
     public List<Report.Row> rows() {
         var rows = new ArrayList<Report.Row>();
         first.ifPresent(finding -> {
-            where(finding).map(Report.Row::text).ifPresent(rows::add);
+            describeWhere(finding).map(Report.Row::text).ifPresent(rows::add);
             rows.addAll(FindingText.cures(finding));
         });
         return rows;
     }
 
     /// Names the host to begin with, where several things are wrong.
-    Optional<String> where() {
-        return first.flatMap(this::where);
+    Optional<String> describeWhere() {
+        return first.flatMap(this::describeWhere);
     }
 
-    private Optional<String> where(Finding finding) {
+    private Optional<String> describeWhere(Finding finding) {
         var others = findings.stream()
                 .filter(other -> other.matters()
                         && !Findings.isFromSnapshots(other)

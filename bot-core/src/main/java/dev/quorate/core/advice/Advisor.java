@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The one answer to "what should a person do next?". Questions, refusals, cards, halted runs, the watch and the page
-/// all ask it. Each command is planned before it is shown. One that would be refused is left out, and the remedy of its
-/// refusal takes its place. [AdviceOrder] decides which finding is next.
+/// all ask it. Each command is planned before it is shown. One that would be refused is left out, and the remedy of
+/// its refusal takes its place. [AdviceOrder] decides which finding is next.
 public final class Advisor {
     private final Planner planner;
     private final ClusterState seen;
@@ -34,29 +34,29 @@ public final class Advisor {
         this.seen = seen;
     }
 
-    public Advice advice() {
-        return on(Findings.in(seen));
+    public Advice advise() {
+        return adviseOn(Findings.in(seen));
     }
 
     /// `found` are findings of this observation, in the order in which to act on them.
-    public Advice on(List<Finding> found) {
+    public Advice adviseOn(List<Finding> found) {
         var forNotes = new Advisor(planner.withoutReading(), seen);
         return new Advice(
                 found.stream()
-                        .map(finding -> finding.matters() ? checked(finding) : forNotes.checked(finding))
+                        .map(finding -> finding.matters() ? checkCures(finding) : forNotes.checkCures(finding))
                         .toList(),
                 AdviceOrder.next(
                                 found,
-                                finding -> !checked(finding).cures().isEmpty(),
+                                finding -> !checkCures(finding).cures().isEmpty(),
                                 finding -> !isRefused(finding.cures().getFirst()))
-                        .map(this::checked));
+                        .map(this::checkCures));
     }
 
     /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
-    public Refusal completed(Refusal refusal, Advice advice) {
+    public Refusal completeRefusal(Refusal refusal, Advice advice) {
         // The diagnosis knows better when an alternative applies, so it is left to tell those that it has too.
-        var advised = Remedy.of(advice.next()).commands();
-        var cures = without(
+        var advised = Remedy.of(advice.nextStep()).commands();
+        var cures = dropUnwanted(
                 command -> isRefused(command)
                         || (command.turn() == Cure.Turn.INSTEAD && advised.contains(command.request())),
                 refusal.remedy().cures(),
@@ -65,47 +65,47 @@ public final class Advisor {
                 ? Remedy.diagnose().withCaution(refusal.remedy().caution())
                 : refusal.remedy().withCures(cures);
         if (advice.first().isEmpty()
-                || cures.stream().anyMatch(cure -> repeats(advice.next().getFirst(), cure))) {
+                || cures.stream().anyMatch(cure -> repeats(advice.nextStep().getFirst(), cure))) {
             return new Refusal(refusal.what(), refusal.why(), own);
         }
         var cause = advice.first()
                 .map(Finding::summary)
                 .filter(summary -> !refusal.why().contains(summary));
-        var opening = Stream.concat(cause.stream(), advice.where().stream())
+        var opening = Stream.concat(cause.stream(), advice.describeWhere().stream())
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
-        return new Refusal(refusal.what(), refusal.why(), own.followedBy(introduced(opening, advice.next())));
+        return new Refusal(refusal.what(), refusal.why(), own.followedBy(prependText(opening, advice.nextStep())));
     }
 
     /// Returns why this command would be refused now.
-    public Optional<Refusal> refusalOf(BotCommand command) {
+    public Optional<Refusal> findRefusal(BotCommand command) {
         return answers.computeIfAbsent(command, _ -> planner.plan(command, seen))
                 .filter(Refusal.class::isInstance)
                 .map(Refusal.class::cast);
     }
 
-    private Finding checked(Finding finding) {
-        return finding.withCures(working(finding.cures(), Set.of()));
+    private Finding checkCures(Finding finding) {
+        return finding.withCures(keepWorkingCures(finding.cures(), Set.of()));
     }
 
     /// Returns the accepted cures. If there are none, it returns what the refusal of the first asks for.
     ///
     /// `followed` are the commands whose refusals have led here. Two refusals may point at each other.
-    private List<Cure> working(List<Cure> cures, Set<BotCommand> followed) {
-        var accepted = without(this::isRefused, cures, followed);
+    private List<Cure> keepWorkingCures(List<Cure> cures, Set<BotCommand> followed) {
+        var accepted = dropUnwanted(this::isRefused, cures, followed);
         return accepted.isEmpty()
                         && !cures.isEmpty()
                         && cures.getFirst() instanceof Cure.Command first
                         && !followed.contains(first.request())
-                ? refusalOf(first.request())
-                        .map(refusal -> inPlaceOf(first, refusal, followed))
+                ? findRefusal(first.request())
+                        .map(refusal -> replaceRefused(first, refusal, followed))
                         .orElse(accepted)
                 : accepted;
     }
 
     /// Leaves out each unwanted command, and what was to follow it. A command that follows work by hand stays,
     /// because no observation from before that work can judge it.
-    private List<Cure> without(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> followed) {
+    private List<Cure> dropUnwanted(Predicate<Cure.Command> isUnwanted, List<Cure> cures, Set<BotCommand> followed) {
         var kept = new ArrayList<Cure>();
         var followsWork = false;
         var isLeftOut = false;
@@ -117,46 +117,46 @@ public final class Advisor {
             }
             followsWork |= cure instanceof Cure.ByHand;
             if (!isLeftOut) {
-                kept.addAll(cure instanceof Cure.Choice choice ? narrowed(choice, followed) : List.of(cure));
+                kept.addAll(cure instanceof Cure.Choice choice ? narrowChoice(choice, followed) : List.of(cure));
             }
         }
         return kept;
     }
 
     /// The answer "no" stands for the harsher cure, which is never shown without the question.
-    private List<Cure> narrowed(Cure.Choice choice, Set<BotCommand> followed) {
-        var yes = working(choice.yes(), followed);
-        var no = working(choice.no(), followed);
+    private List<Cure> narrowChoice(Cure.Choice choice, Set<BotCommand> followed) {
+        var yes = keepWorkingCures(choice.yes(), followed);
+        var no = keepWorkingCures(choice.no(), followed);
         return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(choice.words(), yes, no));
     }
 
-    private List<Cure> inPlaceOf(Cure.Command refused, Refusal refusal, Set<BotCommand> followed) {
+    private List<Cure> replaceRefused(Cure.Command refused, Refusal refusal, Set<BotCommand> followed) {
         var remedy = refusal.remedy();
         if (remedy.use() == Remedy.Use.UNLESS_DIAGNOSED) {
             return List.of();
         }
         var further = new HashSet<>(followed);
         further.add(refused.request());
-        var cures = new ArrayList<>(working(remedy.cures(), further));
+        var cures = new ArrayList<>(keepWorkingCures(remedy.cures(), further));
         if (cures.isEmpty()) {
             return cures;
         }
         if (cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
-            cures.addAll(wayToAlternative(remedy, further));
+            cures.addAll(findAlternative(remedy, further));
         }
         if (remedy.use() == Remedy.Use.BEFORE_ASKING_AGAIN && cures.stream().allMatch(Cure.ByHand.class::isInstance)) {
             cures.add(refused.afterwards());
         }
-        return introduced((refusal.why() + " " + remedy.caution()).strip() + " ", cures);
+        return prependText((refusal.why() + " " + remedy.caution()).strip() + " ", cures);
     }
 
     /// Work by hand may not apply, as when a host does not come back. So a remedy keeps one way that does without it.
-    private List<Cure> wayToAlternative(Remedy remedy, Set<BotCommand> followed) {
+    private List<Cure> findAlternative(Remedy remedy, Set<BotCommand> followed) {
         for (var cure : remedy.cures()) {
             if (cure instanceof Cure.Command command && command.turn() == Cure.Turn.INSTEAD) {
-                var way = working(List.of(command), followed);
+                var way = keepWorkingCures(List.of(command), followed);
                 if (!way.isEmpty()) {
-                    return introduced(command.words() + " That does not work yet. ", way);
+                    return prependText(command.words() + " That does not work yet. ", way);
                 }
             }
         }
@@ -165,7 +165,7 @@ public final class Advisor {
 
     private boolean isRefused(Cure cure) {
         return cure instanceof Cure.Command command
-                && refusalOf(command.request()).isPresent();
+                && findRefusal(command.request()).isPresent();
     }
 
     /// Whether `next` is this cure again, at most with an introduction.
@@ -177,7 +177,7 @@ public final class Advisor {
                         && next.words().endsWith(cure.words());
     }
 
-    private static List<Cure> introduced(String text, List<Cure> cures) {
+    private static List<Cure> prependText(String text, List<Cure> cures) {
         return Stream.concat(
                         Stream.of(cures.getFirst().introducedBy(text)),
                         cures.stream().skip(1))

@@ -118,14 +118,14 @@ record Asks(
 
         var seen = OpenRuns.in(look, recorder);
         var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
-        var advice = advisor.advice();
+        var advice = advisor.advise();
         var findings = advice.findings().stream()
                 .filter(Finding::matters)
                 .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
                 .toList();
         notifier.tell(
                 incoming.place(),
-                new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
+                new Notice.Refused(advisor.completeRefusal(refusal, advice), Notice.Audience.ROOM, findings));
     }
 
     private RequestPlanner.Attempt plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue)

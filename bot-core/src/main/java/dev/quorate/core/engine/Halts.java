@@ -68,8 +68,9 @@ record Halts(
                 step);
     }
 
-    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not asked
-    /// again for each step that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
+    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
+    /// asked again for each step that fails for the same reason. Only a step of the risk DISASTER works without a
+    /// quorum.
     private boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
         var plan = progress.plan();
         var step = plan.step(progress.mark().step());
@@ -170,7 +171,7 @@ record Halts(
         var advice = new Advisor(
                         planners.apply(cluster.inventory()),
                         known.with(known.exam().beside(List.of(halting))))
-                .advice();
+                .advise();
         var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isOwnRun(finding)
@@ -183,10 +184,10 @@ record Halts(
             recorder.append(run, new RunEvent.Diagnosed(causes));
         }
 
-        var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
+        var isUsual = advice.nextStep().stream().allMatch(Cure.Command.class::isInstance)
                 && (!retryCanWork
                         || (causes.isEmpty()
-                                && advice.next().stream()
+                                && advice.nextStep().stream()
                                         .limit(1)
                                         .anyMatch(cure -> cure.asks(BotCommand.retry(halting)))));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());

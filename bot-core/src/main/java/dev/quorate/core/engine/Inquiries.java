@@ -55,7 +55,7 @@ record Inquiries(
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
         var planner = planning.forAnswer(cluster, clock, question);
         if (question instanceof RecoverySource source) {
-            var advice = new Advisor(planner, seen).advice();
+            var advice = new Advisor(planner, seen).advise();
             var findings = advice.findings().stream()
                     .filter(Finding::matters)
                     .map(Finding::withoutLogs)

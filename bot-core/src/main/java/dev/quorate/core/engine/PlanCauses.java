@@ -27,7 +27,7 @@ record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
                 .toList();
         var remark = needing(concerned);
         if (remark.isEmpty() && plan.risk().compareTo(Risk.DESTRUCTIVE) >= 0 && !concerned.isEmpty()) {
-            var checked = new Advisor(planner, seen).on(concerned).findings();
+            var checked = new Advisor(planner, seen).adviseOn(concerned).findings();
             remark = needing(checked).or(() -> Optional.of(instead(checked.getFirst())));
         }
         return plan.noting(remark.stream().toList());

@@ -60,7 +60,7 @@ record CertificateList() implements Question {
                 .forEach(one -> rows.add(row(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
         var due = new Advisor(planner, seen)
-                .advice().findings().stream().filter(CertificateEnd::isAbout).toList();
+                .advise().findings().stream().filter(CertificateEnd::isAbout).toList();
         due.stream().findFirst().ifPresent(first -> {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));

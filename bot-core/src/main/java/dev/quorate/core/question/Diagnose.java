@@ -69,7 +69,8 @@ public record Diagnose() implements Question {
         var host = member.flatMap(target -> NamedHost.in(seen, target));
         var found = Findings.withSnapshots(seen);
         var shown = new Advisor(planner, seen)
-                .on(host.map(named -> AdviceOrder.preferring(named, found)).orElse(found));
+                .adviseOn(
+                        host.map(named -> AdviceOrder.preferring(named, found)).orElse(found));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
@@ -90,7 +91,7 @@ public record Diagnose() implements Question {
     public Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
         var before = Findings.withSnapshots(first);
-        var advice = new Advisor(planner, second).on(Findings.withSnapshots(second));
+        var advice = new Advisor(planner, second).adviseOn(Findings.withSnapshots(second));
         var all = advice.findings();
         var fresh = all.stream()
                 .filter(finding -> finding.matters()

@@ -46,7 +46,7 @@ public record Health() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var advice = new Advisor(planner, seen).on(Findings.withSnapshots(seen));
+        var advice = new Advisor(planner, seen).adviseOn(Findings.withSnapshots(seen));
         var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
         var ofCluster =

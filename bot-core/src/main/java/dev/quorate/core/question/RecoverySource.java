@@ -66,7 +66,7 @@ public record RecoverySource(Kind kind) implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var advisor = new Advisor(planner, seen);
-        return Report.of(refusal(seen, planner, advisor.advice())
+        return Report.of(refusal(seen, planner, advisor.advise())
                 .text()
                 .lines()
                 .map(Report.Row::text)
@@ -77,7 +77,8 @@ public record RecoverySource(Kind kind) implements Question {
         var what = "I planned nothing for " + seen.name() + ".";
         var why = "`" + kind.words + " from` needs a source: " + kind.source;
         var advisor = new Advisor(planner, seen);
-        var isNextStep = Remedy.of(advice.next()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
+        var isNextStep =
+                Remedy.of(advice.nextStep()).commands().stream().anyMatch(command -> command.verb() == kind.verb);
         var remedy = isNextStep
                 ? Remedy.diagnose()
                 : whole(seen)
@@ -86,7 +87,7 @@ public record RecoverySource(Kind kind) implements Question {
                                 kind == Kind.RECOVER
                                         ? "I see no host that has any data."
                                         : "I have no snapshot of this cluster."));
-        return advisor.completed(new Refusal(what, why, remedy), advice);
+        return advisor.completeRefusal(new Refusal(what, why, remedy), advice);
     }
 
     private Optional<BotCommand> whole(ClusterState seen) {
@@ -98,7 +99,7 @@ public record RecoverySource(Kind kind) implements Question {
     }
 
     private Remedy offering(BotCommand command, ClusterState seen, Advisor advisor) {
-        var refusal = advisor.refusalOf(command);
+        var refusal = advisor.findRefusal(command);
         if (refusal.isPresent()) {
             return Remedy.byHand("It would not work now. " + refusal.get().why());
         }

@@ -51,8 +51,8 @@ final class Explanations {
                                         poll.findings().stream().filter(Findings::isFromSnapshots))
                                 .toList(),
                         closer.advice().first()))
-                .orElseGet(() ->
-                        new Advisor(around.planners().apply(cluster.inventory()), poll.seen()).on(poll.findings()));
+                .orElseGet(() -> new Advisor(around.planners().apply(cluster.inventory()), poll.seen())
+                        .adviseOn(poll.findings()));
     }
 
     /// Empty if the observation of the hosts does not confirm the fault, or is worth waiting for.
@@ -60,7 +60,7 @@ final class Explanations {
         var own = about(question.topic(), poll.findings());
         // The hosts know nothing of snapshots.
         if (!own.isEmpty() && own.stream().allMatch(Findings::isFromSnapshots)) {
-            var found = new Advisor(Planner.NONE, poll.seen()).on(own);
+            var found = new Advisor(Planner.NONE, poll.seen()).adviseOn(own);
             return Optional.of(Explanation.of(
                             question.fault(),
                             Diagnose.of(poll.seen(), poll.findings(), found).about(own))
@@ -100,7 +100,7 @@ final class Explanations {
 
     private Optional<Explanation> explain(Incidents.Question question, Sight poll, ClusterState seen) {
         var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
-        var advice = advisor.advice();
+        var advice = advisor.advise();
         var all = advice.findings();
         if (question.topic().equals(Topic.MEMBERS)) {
             examined = Optional.of(new Examined(poll.signs(), advice));
@@ -108,7 +108,8 @@ final class Explanations {
                     all.stream().anyMatch(Findings::isLostData) ? List.<Finding>of() : findHiddenLosses(poll, seen);
             var shown = losses.isEmpty()
                     ? advice
-                    : advisor.on(Stream.concat(losses.stream(), all.stream()).toList());
+                    : advisor.adviseOn(
+                            Stream.concat(losses.stream(), all.stream()).toList());
             return new Troubles(poll.closer(seen, shown.findings()), every, false)
                     .members()
                     .filter(closer -> bearsOut(closer, question.news()))
@@ -119,7 +120,7 @@ final class Explanations {
                     });
         }
         var shown = about(question.topic(), all);
-        var found = advisor.on(shown.isEmpty() ? about(question.topic(), poll.findings()) : shown);
+        var found = advisor.adviseOn(shown.isEmpty() ? about(question.topic(), poll.findings()) : shown);
         return Optional.of(Explanation.of(
                         question.fault(),
                         Diagnose.of(seen, shown.isEmpty() ? poll.findings() : all, found)

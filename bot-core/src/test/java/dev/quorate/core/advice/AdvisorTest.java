@@ -39,7 +39,7 @@ class AdvisorTest {
     }
 
     private Advice on(Remedy cures) {
-        return advisor.on(List.of(CODE.on(HOST, "It is down.").curedBy(cures.cures())));
+        return advisor.adviseOn(List.of(CODE.on(HOST, "It is down.").curedBy(cures.cures())));
     }
 
     @ParameterizedTest
@@ -48,10 +48,10 @@ class AdvisorTest {
     void no_word_switches_the_check_off(String words) {
         refused.put(RECOVER, Remedy.diagnose());
 
-        assertThat(advisor.completed(refusal(Remedy.ask(words, RECOVER)), NO_ADVICE)
+        assertThat(advisor.completeRefusal(refusal(Remedy.ask(words, RECOVER)), NO_ADVICE)
                         .instead())
                 .isEqualTo("Ask `diagnose`.");
-        assertThat(advisor.completed(refusal(Remedy.ask(words, START)), NO_ADVICE)
+        assertThat(advisor.completeRefusal(refusal(Remedy.ask(words, START)), NO_ADVICE)
                         .remedy()
                         .commands())
                 .containsExactly(START);
@@ -62,7 +62,7 @@ class AdvisorTest {
         refused.put(RECOVER, Remedy.diagnose());
         var remedy = Remedy.ask(RECOVER).then("Or give that data up.").withCaution("Hands off that host.");
 
-        assertThat(advisor.completed(refusal(remedy), on(Remedy.ask("Remove it.", REMOVE)))
+        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ask("Remove it.", REMOVE)))
                         .instead())
                 .isEqualTo("Hands off that host. It is down.\nRemove it. Ask me:\n`remove member 10.0.1.2`");
     }
@@ -82,9 +82,9 @@ class AdvisorTest {
         refused.put(START, Remedy.diagnose());
         var advice = on(Remedy.ask(REMOVE).then("Start it.", START));
 
-        assertThat(Remedy.of(advice.next()).commands()).containsExactly(REMOVE, START);
+        assertThat(Remedy.of(advice.nextStep()).commands()).containsExactly(REMOVE, START);
         assertThat(advice.commands()).containsExactly(REMOVE.typed());
-        assertThat(on(Remedy.ask(START).then("Remove it.", REMOVE)).next()).isEmpty();
+        assertThat(on(Remedy.ask(START).then("Remove it.", REMOVE)).nextStep()).isEmpty();
     }
 
     @Test
@@ -93,9 +93,9 @@ class AdvisorTest {
         refused.put(RECOVER, Remedy.beforeAskingAgain("Make room."));
         var advice = on(Remedy.ask(START));
 
-        assertThat(advice.next().getFirst().words()).contains("Hands off.").endsWith("Make room.");
+        assertThat(advice.nextStep().getFirst().words()).contains("Hands off.").endsWith("Make room.");
         assertThat(advice.commands()).containsExactly(RECOVER.typed());
-        assertThat(advisor.completed(refusal(Remedy.beforeAskingAgain("Make room.")), advice)
+        assertThat(advisor.completeRefusal(refusal(Remedy.beforeAskingAgain("Make room.")), advice)
                         .instead())
                 .isEqualTo("Make room. Then ask again.");
     }
@@ -114,7 +114,7 @@ class AdvisorTest {
                 .or("If it is lost, rebuild it.", RECOVER)
                 .or("Or remove it.", REMOVE);
 
-        assertThat(advisor.completed(refusal(remedy), on(Remedy.ask("Rebuild it.", RECOVER)))
+        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ask("Rebuild it.", RECOVER)))
                         .remedy()
                         .commands())
                 .containsExactly(REMOVE, RECOVER);
@@ -130,7 +130,7 @@ class AdvisorTest {
         refused.put(REMOVE, Remedy.beforeAskingAgain("Reload systemd."));
         var advice = on(Remedy.ask(START));
 
-        assertThat(Remedy.of(advice.next()).text())
+        assertThat(Remedy.of(advice.nextStep()).text())
                 .containsSubsequence("Wait for it.", "If it is gone", "Reload systemd.");
         assertThat(advice.commands()).containsExactly(REMOVE.typed());
     }

@@ -55,9 +55,9 @@ class SnapshotFindingsTest {
 
             assertThat(Findings.in(troubled)).isEqualTo(Findings.in(plain));
             assertThat(new Advisor(Planner.NONE, troubled)
-                            .on(Findings.withSnapshots(troubled))
+                            .adviseOn(Findings.withSnapshots(troubled))
                             .rows())
-                    .isEqualTo(new Advisor(Planner.NONE, plain).advice().rows());
+                    .isEqualTo(new Advisor(Planner.NONE, plain).advise().rows());
         }
     }
 

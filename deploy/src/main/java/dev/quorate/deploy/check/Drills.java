@@ -76,7 +76,7 @@ public final class Drills {
                 .with(lineage(seen.name()));
         var planner = new Planning(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var lines = new ArrayList<>(new ClusterWarnings(
-                        detailed, new Advisor(planner, detailed).advice().findings())
+                        detailed, new Advisor(planner, detailed).advise().findings())
                 .lines());
         lines.addAll(
                 new DrillFindings(seen).of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));

@@ -175,7 +175,7 @@ final class PageStage implements Board, AutoCloseable {
                     true,
                     Optional.of(seen),
                     StateLine.of(seen, findings),
-                    new Advisor(Planner.NONE, seen).on(findings),
+                    new Advisor(Planner.NONE, seen).adviseOn(findings),
                     Past.NONE,
                     Optional.empty()));
         } catch (InterruptedException e) {
