@@ -11,8 +11,8 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
         this(plan, rule, posted, expires, Origin.UNKNOWN);
     }
 
-    public static Request of(Plan plan, Policy policy, Instant now, Origin origin) {
-        var rule = policy.rule(plan);
+    public static Request of(Plan plan, ApprovalPolicy policy, Instant now, Origin origin) {
+        var rule = policy.ruleFor(plan);
         return new Request(plan, rule, now, now.plus(rule.expires()), origin);
     }
 
@@ -27,14 +27,14 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
     }
 
     /// `needs 1 of etcd-oncall, not alice`.
-    public String needs() {
-        return needs(List.of());
+    public String describeNeededVotes() {
+        return describeNeededVotes(List.of());
     }
 
     /// What is still missing after these votes: `needs 1 more of etcd-oncall, not alice`.
-    public String needs(List<Vote> votes) {
+    public String describeNeededVotes(List<Vote> votes) {
         var given = Vote.approvals(votes).size();
-        return "needs " + (rule.approvals() - given) + (given > 0 ? " more" : "") + " of " + rule.groups() + ", not "
-                + asker();
+        return "needs " + (rule.approvals() - given) + (given > 0 ? " more" : "") + " of " + rule.groupNames()
+                + ", not " + asker();
     }
 }

@@ -14,7 +14,7 @@ public record Rule(int approvals, Set<String> from, Duration expires, boolean re
     }
 
     /// `etcd-oncall, sre`.
-    public String groups() {
+    public String groupNames() {
         return String.join(", ", from.stream().sorted().toList());
     }
 

@@ -21,18 +21,18 @@ public sealed interface Vote {
     Instant at();
 
     /// `bob`; or `bob (said by root)` or `bob (logged in as ubuntu)` where another login was behind it.
-    default String speaker() {
-        return speaker(person(), account());
+    default String voterLabel() {
+        return voterLabel(person(), account());
     }
 
-    static String speaker(String person, String account) {
+    static String voterLabel(String person, String account) {
         var mask = account.lastIndexOf(SAID_BY);
-        var from = mask < 0 ? account.indexOf(Logins.BEHIND) : mask;
+        var from = mask < 0 ? account.indexOf(SudoLogins.BEHIND) : mask;
         return from < 0 ? person : person + " (" + account.substring(from + 1).strip() + ")";
     }
 
     /// Returns the first vote against a plan. A plan that is stored as denied without one was withdrawn.
-    static Optional<No> denial(List<Vote> votes) {
+    static Optional<No> findDenial(List<Vote> votes) {
         return votes.stream().filter(No.class::isInstance).map(No.class::cast).findFirst();
     }
 

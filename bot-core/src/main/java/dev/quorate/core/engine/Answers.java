@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
@@ -38,7 +38,7 @@ record Answers(
         Ledger recorder,
         Notifier notifier,
         People people,
-        Policy policy,
+        ApprovalPolicy policy,
         Clock clock,
         Watch watch,
         PageLinks page,

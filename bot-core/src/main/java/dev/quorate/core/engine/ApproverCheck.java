@@ -1,10 +1,10 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Eligibility;
-import dev.quorate.core.approval.Facts;
+import dev.quorate.core.approval.AccountStatus;
+import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.ConsentFacts;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.approval.Standing;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
@@ -62,12 +62,12 @@ record ApproverCheck(People people, Notifier notifier) {
 
     /// Returns one sentence on why this run cannot continue. `rooms` are those of its cluster. May take seconds.
     Optional<String> objection(Progress run, List<String> rooms) {
-        return Eligibility.objection(run.request(), run.support(), run.touched(), facts(run, rooms));
+        return ApprovalEligibility.checkSupport(run.request(), run.support(), run.touched(), facts(run, rooms));
     }
 
     /// Returns current facts about a plan's supporters. After the first change, the plan need not be readable.
-    private Facts facts(Progress run, List<String> rooms) {
-        var voters = new HashMap<String, Standing>();
+    private ConsentFacts facts(Progress run, List<String> rooms) {
+        var voters = new HashMap<String, AccountStatus>();
         var chats = new HashSet<String>();
         run.support().people().forEach((person, words) -> {
             if (!person.equals(run.request().asker())) {
@@ -76,14 +76,14 @@ record ApproverCheck(People people, Notifier notifier) {
                 chats.add(account.chat());
             }
         });
-        return new Facts(asker(run, rooms, chats), voters);
+        return new ConsentFacts(asker(run, rooms, chats), voters);
     }
 
-    private Standing standing(Progress run, People.Account account, List<String> rooms) {
+    private AccountStatus standing(Progress run, People.Account account, List<String> rooms) {
         var person = people.whois(account);
         return person.isEmpty()
-                ? Standing.NOBODY
-                : new Standing(
+                ? AccountStatus.NOBODY
+                : new AccountStatus(
                         person,
                         currentRefusal(run, account, rooms),
                         run.touched()
@@ -93,44 +93,44 @@ record ApproverCheck(People people, Notifier notifier) {
 
     /// Returns the facts for a vote: everything about the voter, and only what the configuration knows about the
     /// others. So a chat that is down does not block a vote from another chat.
-    Facts facts(Progress run, List<String> rooms, Incoming incoming) {
+    ConsentFacts facts(Progress run, List<String> rooms, Incoming incoming) {
         var voters = new HashMap<>(known(run).voters());
         voters.put(
                 incoming.account().toString(),
                 voter(incoming, notifier.unread(run, incoming.place().chat())));
-        return new Facts(asker(run, rooms, Set.of(incoming.account().chat())), voters);
+        return new ConsentFacts(asker(run, rooms, Set.of(incoming.account().chat())), voters);
     }
 
     /// Returns the facts about the sender of this message only.
     ///
     /// - `unread`: why the sender cannot read the plan there
-    Facts facts(Incoming incoming, Optional<String> unread) {
-        return new Facts(Standing.NOBODY, Map.of(incoming.account().toString(), voter(incoming, unread)));
+    ConsentFacts facts(Incoming incoming, Optional<String> unread) {
+        return new ConsentFacts(AccountStatus.NOBODY, Map.of(incoming.account().toString(), voter(incoming, unread)));
     }
 
-    private Standing voter(Incoming incoming, Optional<String> unread) {
+    private AccountStatus voter(Incoming incoming, Optional<String> unread) {
         var person = people.whois(incoming.account());
         return person.isEmpty()
-                ? Standing.NOBODY
-                : new Standing(person, refusalFor(incoming.account(), incoming.place()), unread);
+                ? AccountStatus.NOBODY
+                : new AccountStatus(person, refusalFor(incoming.account(), incoming.place()), unread);
     }
 
     /// Returns only what the configuration knows. The configuration is read at startup.
-    Facts known(Progress run) {
-        var voters = new HashMap<String, Standing>();
+    ConsentFacts known(Progress run) {
+        var voters = new HashMap<String, AccountStatus>();
         run.votes()
                 .forEach(vote ->
                         voters.put(vote.account(), withoutLookup(people.whois(People.Account.of(vote.account())))));
-        return new Facts(withoutLookup(askerNow(run.request())), voters);
+        return new ConsentFacts(withoutLookup(askerNow(run.request())), voters);
     }
 
-    private static Standing withoutLookup(Optional<Person> person) {
-        return new Standing(person, Optional.empty(), Optional.empty());
+    private static AccountStatus withoutLookup(Optional<Person> person) {
+        return new AccountStatus(person, Optional.empty(), Optional.empty());
     }
 
     /// The asker was looked up when they asked. They are looked up again only if their chat is among `chats`, which
     /// are queried for somebody else anyway.
-    private Standing asker(Progress run, List<String> rooms, Set<String> chats) {
+    private AccountStatus asker(Progress run, List<String> rooms, Set<String> chats) {
         var person = askerNow(run.request());
         var accounts = run.request().origin().accounts().stream()
                 .map(People.Account::of)
@@ -139,7 +139,7 @@ record ApproverCheck(People people, Notifier notifier) {
             return withoutLookup(person);
         }
         var asked = accounts.getFirst();
-        return new Standing(
+        return new AccountStatus(
                 person,
                 lapsedCommand(run)
                         .or(() -> chats.contains(asked.chat()) ? currentRefusal(run, asked, rooms) : Optional.empty()),
@@ -157,7 +157,7 @@ record ApproverCheck(People people, Notifier notifier) {
                         .filter(person -> person.name().equals(asker))
                         .isEmpty())
                 .map(account -> new Refusal(
-                        Eligibility.NOT_COUNTED,
+                        ApprovalEligibility.NOT_COUNTED,
                         account + ", from which " + asker + " spoke last, is not known as " + asker + " any more.",
                         "Ask for a new plan."));
     }

@@ -1,9 +1,9 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterName;
@@ -42,7 +42,7 @@ record Asks(
         EndpointChooser endpointChooser,
         Supplier<SnapshotSupply> snapshots,
         People people,
-        Policy policy,
+        ApprovalPolicy policy,
         Store store,
         Clock clock) {
 

@@ -32,7 +32,8 @@ record EarlierDenials(Ledger recorder, Clock clock) {
                 .filter(run -> run.state() != RunState.DONE);
         var named = repeated.stream()
                 .flatMap(run -> Stream.concat(
-                        Vote.denial(run.votes()).map(EarlierDenials::words).stream(), run.plan().denials().stream()));
+                        Vote.findDenial(run.votes()).map(EarlierDenials::words).stream(),
+                        run.plan().denials().stream()));
         return plan.noting(Stream.concat(recent(plan), named)
                 .distinct()
                 .limit(MOST_SHOWN)
@@ -49,7 +50,7 @@ record EarlierDenials(Ledger recorder, Clock clock) {
                 .takeWhile(run -> run.request().posted().isAfter(now.minus(OLDEST_PLAN)))
                 .filter(run -> isSame(run.plan(), plan))
                 .takeWhile(run -> run.state() != RunState.DONE)
-                .flatMap(run -> Vote.denial(run.votes()).stream())
+                .flatMap(run -> Vote.findDenial(run.votes()).stream())
                 .filter(no -> no.at().isAfter(now.minus(REMEMBERED)))
                 .map(EarlierDenials::words);
     }
@@ -62,7 +63,7 @@ record EarlierDenials(Ledger recorder, Clock clock) {
     }
 
     private static String words(Vote.No no) {
-        return no.speaker() + " denied plan " + no.digest().brief() + " at " + Utc.day(no.at()) + ": \""
+        return no.voterLabel() + " denied plan " + no.digest().brief() + " at " + Utc.day(no.at()) + ": \""
                 + Escaped.cut(Escaped.line(no.reason()), LONGEST_REASON).replace('`', '\'') + "\"";
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.command.Colloquial;
@@ -182,8 +182,8 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
 
     private static String approving(Incoming incoming, Progress run) {
         return isAsker(incoming, run)
-                ? "Your plan " + run.digest().brief() + " " + run.request().needs(run.votes()) + "."
-                : say(Ruling.approval(run.request(), run.votes()), run);
+                ? "Your plan " + run.digest().brief() + " " + run.request().describeNeededVotes(run.votes()) + "."
+                : say(ApprovalDecision.approveCommand(run.request(), run.votes()), run);
     }
 
     /// A typed `abort` asks for no confirmation, so the advice says what it would undo.

@@ -1,8 +1,8 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
@@ -199,7 +199,8 @@ final class Orders {
     /// Refuses the command if it must come from somebody other than the asker.
     private Optional<Refusal> alone(Progress run, ParsedCommand.Order order, Person person) {
         return isConsent(order) && person.name().equals(run.request().asker())
-                ? Eligibility.askerAlone(run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
+                ? ApprovalEligibility.refuseAskerAlone(
+                        run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
                 : Optional.empty();
     }
 
@@ -207,7 +208,8 @@ final class Orders {
             Progress run, ParsedCommand.Order order, Person person, Incoming incoming) {
         var account = incoming.account().toString();
         return isConsent(order)
-                ? Eligibility.sharedLogin(run.request(), run.votes(), run.support(), person.name(), account)
+                ? ApprovalEligibility.refuseSharedLogin(
+                        run.request(), run.votes(), run.support(), person.name(), account)
                 : Optional.empty();
     }
 
@@ -242,7 +244,8 @@ final class Orders {
                 return;
             }
             state = received.get().state();
-        } else if (Ruling.of(run.request(), run.votes(), clock.now()) instanceof Ruling.Permitted(var permit)) {
+        } else if (ApprovalDecision.of(run.request(), run.votes(), clock.now())
+                instanceof ApprovalDecision.Permitted(var permit)) {
             queue.quiet(Duration.ofSeconds(5));
             state = queue.execute(permit, run.run(), event).state();
         } else {

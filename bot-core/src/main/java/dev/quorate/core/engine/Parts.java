@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
@@ -13,7 +13,7 @@ import java.util.List;
 public record Parts(
         List<Watched> clusters,
         List<Runbook> runbooks,
-        Policy policy,
+        ApprovalPolicy policy,
         People people,
         Store store,
         Witness witness,
@@ -23,7 +23,7 @@ public record Parts(
     public Parts(
             List<Watched> clusters,
             List<Runbook> runbooks,
-            Policy policy,
+            ApprovalPolicy policy,
             People people,
             Store store,
             Witness witness,
@@ -38,7 +38,12 @@ public record Parts(
 
     /// Without a witness.
     public Parts(
-            List<Watched> clusters, List<Runbook> runbooks, Policy policy, People people, Store store, Clock clock) {
+            List<Watched> clusters,
+            List<Runbook> runbooks,
+            ApprovalPolicy policy,
+            People people,
+            Store store,
+            Clock clock) {
         this(clusters, runbooks, policy, people, store, Witness.NOBODY, clock);
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
@@ -36,7 +36,7 @@ record Quieting(
         Ledger recorder,
         Notifier notifier,
         People people,
-        Policy policy,
+        ApprovalPolicy policy,
         Watch watch,
         Quiets quiets,
         Clock clock) {

@@ -1,8 +1,8 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Permit;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HaltedRunText;
@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// Resumes the open runs of the audit record after a start or a store failure. Each is reported in its room, checked
 /// again, and continued unless a person must decide. Nothing is replayed; a run continues with an observation.
-record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanExpiry expiry, Clock clock) {
+record Recovery(Rooms rooms, Ledger recorder, Votes votes, ApprovalPolicy policy, PlanExpiry expiry, Clock clock) {
     private static final String AWAY = "I was away. ";
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
@@ -102,7 +102,8 @@ record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanEx
 
     /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.
     private Optional<Permit> permit(Progress found) {
-        if (Ruling.of(found.request(), found.votes(), clock.now()) instanceof Ruling.Permitted(var permit)) {
+        if (ApprovalDecision.of(found.request(), found.votes(), clock.now())
+                instanceof ApprovalDecision.Permitted(var permit)) {
             return Optional.of(permit);
         }
         recorder.append(
@@ -118,7 +119,7 @@ record Recovery(Rooms rooms, Ledger recorder, Votes votes, Policy policy, PlanEx
     /// rule is the same, reviews the votes, because the configured people may have changed.
     private void compare(Progress waiting) {
         var risk = waiting.plan().risk();
-        if (!policy.rule(waiting.plan()).equals(waiting.request().rule())) {
+        if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
             var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
                     + " changed. Ask again for a plan under the current rule.";
             recorder.append(waiting.run(), new RunEvent.Closed(RunState.VOID, why));

@@ -1,10 +1,10 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Eligibility;
-import dev.quorate.core.approval.Facts;
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.ConsentFacts;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.CommandButton;
@@ -49,7 +49,7 @@ record Votes(
         approve(incoming, said, facts);
     }
 
-    private synchronized void approve(Incoming incoming, ParsedCommand.Approve said, Facts facts) {
+    private synchronized void approve(Incoming incoming, ParsedCommand.Approve said, ConsentFacts facts) {
         if (toldCounted(incoming, said.plan())) {
             return;
         }
@@ -138,16 +138,17 @@ record Votes(
     /// Rechecks a plan after startup: the configured people may have changed since the plan was asked for.
     synchronized void review(Progress found) {
         var facts = approvers.known(found);
-        Eligibility.orphaned(found.request(), facts.asker().person()).ifPresentOrElse(why -> close(found, why), () -> {
-            var _ = lapse(found, facts);
-        });
+        ApprovalEligibility.explainUnknownAsker(found.request(), facts.asker().person())
+                .ifPresentOrElse(why -> close(found, why), () -> {
+                    var _ = lapse(found, facts);
+                });
     }
 
     /// Revokes only the votes that have stopped counting. The plan then waits for another vote.
-    private Progress lapse(Progress progress, Facts facts) {
+    private Progress lapse(Progress progress, ConsentFacts facts) {
         var now = progress;
-        for (var lapsed :
-                Eligibility.lapsed(progress.request(), progress.votes(), facts).entrySet()) {
+        for (var lapsed : ApprovalEligibility.findLapsedVotes(progress.request(), progress.votes(), facts)
+                .entrySet()) {
             var vote = lapsed.getKey();
             now = recorder.append(
                     progress.run(), new RunEvent.VoteLapsed(vote.person(), vote.account(), lapsed.getValue()));
@@ -169,10 +170,10 @@ record Votes(
     }
 
     private void follow(Progress progress) {
-        var ruling = Ruling.of(progress.request(), progress.votes(), clock.now());
-        if (ruling instanceof Ruling.Denied(var no)) {
+        var approvalDecision = ApprovalDecision.of(progress.request(), progress.votes(), clock.now());
+        if (approvalDecision instanceof ApprovalDecision.Denied(var no)) {
             close(progress, no);
-        } else if (ruling instanceof Ruling.Permitted(var permit)
+        } else if (approvalDecision instanceof ApprovalDecision.Permitted(var permit)
                 && clock.now().isBefore(progress.request().expires())) {
             rooms.queue(permit.plan().ask().cluster())
                     .filter(queue -> closed(queue, permit).isEmpty())
@@ -196,21 +197,26 @@ record Votes(
     }
 
     private synchronized void onPlan(
-            Incoming incoming, String digest, Facts facts, BiConsumer<Progress, Person> decision) {
+            Incoming incoming, String digest, ConsentFacts facts, BiConsumer<Progress, Person> decision) {
         expire();
         var here = recorder.named(digest, rooms.clusters(incoming));
         if (here.isEmpty() && toldOver(incoming, digest)) {
             return;
         }
         if (here.size() != 1) {
-            notifier.refuseToAsker(incoming, Refusals.unknownPlan(Eligibility.NOT_COUNTED, digest, here.size()));
+            notifier.refuseToAsker(
+                    incoming, Refusals.unknownPlan(ApprovalEligibility.NOT_COUNTED, digest, here.size()));
             return;
         }
         var progress = here.getFirst();
         var person = people.whois(incoming.account());
         var doubt = facts.voter(incoming.account().toString()).doubt();
         if (person.isEmpty()) {
-            refuse(incoming, progress, "", Refusals.unknownAccount(Eligibility.NOT_COUNTED, incoming.account()));
+            refuse(
+                    incoming,
+                    progress,
+                    "",
+                    Refusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account()));
         } else if (progress.state() != RunState.WAITING) {
             var why = "Plan " + progress.digest() + " is " + progress.word() + " already.";
             refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
@@ -235,7 +241,7 @@ record Votes(
                     : "status";
             var why = "Plan " + run.digest().brief() + " is over: " + run.word() + " at " + Utc.clock(run.updated())
                     + ".";
-            var refusal = new Refusal(Eligibility.NOT_COUNTED, why, "Say `" + next + "`.");
+            var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
             var notice = new Notice.Refused(refusal, Notice.Audience.ASKER);
             notifier.offer(incoming.place(), notice, CommandButton.each(List.of(next)), run.updated());
         });
@@ -259,25 +265,26 @@ record Votes(
         return counted;
     }
 
-    private void cast(Incoming incoming, Progress progress, Person person, Vote vote, Facts facts) {
-        switch (Ruling.with(progress.request(), progress.votes(), vote, facts, clock.now())) {
-            case Ruling.NotCounted(var refusal) -> {
+    private void cast(Incoming incoming, Progress progress, Person person, Vote vote, ConsentFacts facts) {
+        switch (ApprovalDecision.withVote(progress.request(), progress.votes(), vote, facts, clock.now())) {
+            case ApprovalDecision.NotCounted(var refusal) -> {
                 refuse(incoming, progress, person.name(), refusal);
                 if (vote instanceof Vote.Yes) {
-                    Eligibility.orphaned(progress.request(), facts.asker().person())
+                    ApprovalEligibility.explainUnknownAsker(
+                                    progress.request(), facts.asker().person())
                             .ifPresent(why -> close(progress, why));
                 }
             }
-            case Ruling.Expired _, Ruling.Waiting _ -> {
+            case ApprovalDecision.Expired _, ApprovalDecision.Waiting _ -> {
                 count(progress, vote);
                 confirm(incoming, progress, vote);
             }
-            case Ruling.Denied(var no) -> {
+            case ApprovalDecision.Denied(var no) -> {
                 count(progress, vote);
                 close(progress, no);
                 confirm(incoming, progress, vote);
             }
-            case Ruling.Permitted(var permit) -> permit(incoming, progress, person, vote, permit);
+            case ApprovalDecision.Permitted(var permit) -> permit(incoming, progress, person, vote, permit);
         }
     }
 
@@ -310,7 +317,7 @@ record Votes(
     }
 
     private void refuseVote(Incoming incoming, Progress progress, Person person, String why, String instead) {
-        refuse(incoming, progress, person.name(), new Refusal(Eligibility.NOT_COUNTED, why, instead));
+        refuse(incoming, progress, person.name(), new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
     }
 
     /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.

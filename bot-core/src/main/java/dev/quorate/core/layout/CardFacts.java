@@ -155,7 +155,7 @@ record CardFacts(Card card) {
         // The title or a vote already says how the others ended.
         if (card.state() != RunState.DONE
                 && card.state() != RunState.EXPIRED
-                && Vote.denial(card.votes()).isEmpty()) {
+                && Vote.findDenial(card.votes()).isEmpty()) {
             latest().ifPresent(rows::add);
         }
         rows.add(why(Optional.empty()));

@@ -1,6 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.run.RunState;
@@ -19,7 +19,7 @@ public final class CardFooter {
     }
 
     private static String words(Card card) {
-        var command = Ruling.approval(card.request(), card.votes());
+        var command = ApprovalDecision.approveCommand(card.request(), card.votes());
         return " To type instead: " + command + (command.endsWith(".") ? "" : ".");
     }
 }

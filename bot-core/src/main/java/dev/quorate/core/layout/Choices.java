@@ -1,6 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class Choices {
     }
 
     public static boolean wantsReason(Card card) {
-        return Ruling.lacksReason(card.request(), card.votes());
+        return ApprovalDecision.lacksReason(card.request(), card.votes());
     }
 
     /// Returns the text of the confirmation dialog. The title is cut, so that it cannot push out what is at stake.
@@ -83,7 +83,8 @@ public final class Choices {
     public static Line inWords(Card card) {
         var plan = card.plan().digest().brief();
         var words = switch (card.state()) {
-            case WAITING -> List.of(Ruling.approval(card.request(), card.votes()), "deny " + plan + " because ...");
+            case WAITING ->
+                List.of(ApprovalDecision.approveCommand(card.request(), card.votes()), "deny " + plan + " because ...");
             case RUNNING -> List.of("stop " + plan);
             case STOPPED -> List.of("resume " + plan, "abort " + plan);
             case NEEDS_PERSON -> List.of("retry " + plan, "abort " + plan);

@@ -53,7 +53,9 @@ public final class Headline {
             case DONE -> "Done";
             case FAILED -> card.mark().isBack() ? "Aborted" : "Failed at " + step(card);
             case DENIED ->
-                Vote.denial(card.votes()).map(no -> "Denied by " + no.person()).orElse("Withdrawn");
+                Vote.findDenial(card.votes())
+                        .map(no -> "Denied by " + no.person())
+                        .orElse("Withdrawn");
             case EXPIRED -> "Expired";
             case VOID -> "Void";
         };

@@ -1,7 +1,7 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
@@ -17,9 +17,9 @@ public final class ApproversText {
 
     /// - `clusters`: those of the room. They are named only if their rules differ
     /// - `people`: empty for an unknown account, which is told no names
-    public static String of(Policy policy, List<ClusterName> clusters, Optional<List<Person>> people) {
+    public static String of(ApprovalPolicy policy, List<ClusterName> clusters, Optional<List<Person>> people) {
         var lines = new ArrayList<String>();
-        var groups = policy.among(clusters);
+        var groups = policy.groupByRules(clusters);
         if (groups.size() > 1) {
             groups.forEach((rules, names) -> {
                 lines.add("In " + few(names.stream().map(ClusterName::value).toList()) + ":");
@@ -32,12 +32,13 @@ public final class ApproversText {
         return String.join("\n", lines);
     }
 
-    private static List<String> lines(Policy policy, Optional<List<Person>> people) {
+    private static List<String> lines(ApprovalPolicy policy, Optional<List<Person>> people) {
         var lines = new ArrayList<String>();
-        for (var risk : Policy.RISKS) {
-            var rule = policy.rule(risk);
+        for (var risk : ApprovalPolicy.RISKS) {
+            var rule = policy.ruleFor(risk);
             lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
-                    + rule.groups() + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
+                    + rule.groupNames()
+                    + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
         }
         return lines;
     }

@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.run.Entry;
@@ -89,9 +89,10 @@ public final class BriefText {
         var plan = run.digest().brief();
         return switch (run.state()) {
             case WAITING ->
-                "`recheck " + plan + "`; then `" + Ruling.approval(run.request(), run.votes()) + "` or `deny " + plan
+                "`recheck " + plan + "`; then `" + ApprovalDecision.approveCommand(run.request(), run.votes())
+                        + "` or `deny " + plan
                         + " because ...` ("
-                        + run.request().needs(run.votes()) + ", expires "
+                        + run.request().describeNeededVotes(run.votes()) + ", expires "
                         + Utc.clock(run.request().expires()) + ")";
             case RUNNING -> "nothing; `stop " + plan + "` stops it before its next step";
             case PAUSED -> "nothing; it continues by itself when I am back";

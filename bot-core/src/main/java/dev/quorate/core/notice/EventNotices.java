@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
@@ -89,19 +89,19 @@ public final class EventNotices {
                 List.of(run(
                         now,
                         now.state() == RunState.RUNNING
-                                ? Vote.speaker(person, account) + " asked to stop: "
+                                ? Vote.voterLabel(person, account) + " asked to stop: "
                                         + (isSaving(now) ? "I cancel the snapshot" : "I finish the current step first")
-                                : now.state().word() + ": " + Vote.speaker(person, account)
+                                : now.state().word() + ": " + Vote.voterLabel(person, account)
                                         + " objects to continuing"));
             case RunEvent.Stopped(var left) -> List.of(run(now, "stopped: " + left + "\nSay `resume` or `abort`."));
             case RunEvent.Resumed(var person, var account) ->
-                List.of(run(now, onward(now, Vote.speaker(person, account), " resumed it", "resume")));
+                List.of(run(now, onward(now, Vote.voterLabel(person, account), " resumed it", "resume")));
             case RunEvent.RetryAsked(var person, var account) ->
-                List.of(run(now, onward(now, Vote.speaker(person, account), " retries " + now.mark(), "retry")));
+                List.of(run(now, onward(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry")));
             case RunEvent.AbortAsked(var person, var account) ->
                 List.of(run(
                         now,
-                        "running: " + Vote.speaker(person, account) + " said `abort`. I undo what can be undone."));
+                        "running: " + Vote.voterLabel(person, account) + " said `abort`. I undo what can be undone."));
             case RunEvent.Skipped(var mark) ->
                 List.of(run(now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
             case RunEvent.Parked(var left) ->
@@ -122,7 +122,8 @@ public final class EventNotices {
         return now.state() == RunState.RUNNING
                 ? "running: " + who + does
                 : now.state().word() + ": " + who + " wants to continue. "
-                        + Eligibility.missing(now.request(), now.support()) + "\nTo agree, say `" + word + "`.";
+                        + ApprovalEligibility.describeMissingConsent(now.request(), now.support()) + "\nTo agree, say `"
+                        + word + "`.";
     }
 
     /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
@@ -196,8 +197,8 @@ public final class EventNotices {
 
     private static Notice vote(Progress now, Vote vote) {
         var text = switch (vote) {
-            case Vote.Yes yes -> yes.speaker() + " approved " + digest(now);
-            case Vote.No no -> no.speaker() + " denied " + digest(now) + " because " + no.reason();
+            case Vote.Yes yes -> yes.voterLabel() + " approved " + digest(now);
+            case Vote.No no -> no.voterLabel() + " denied " + digest(now) + " because " + no.reason();
         };
         return new Notice.VoteCast(now.run(), digest(now), vote.person(), true, text);
     }
@@ -226,8 +227,8 @@ public final class EventNotices {
         return mark.isBack() ? step.undo().words() : step.title();
     }
 
-    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends with
-    /// a command has a better one.
+    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends
+    /// with a command has a better one.
     private static String lastLine(List<String> choices) {
         return choices.contains("retry")
                 ? "\nWhen the cause is gone, say `retry`."
@@ -259,7 +260,7 @@ public final class EventNotices {
         return now.digest().brief() + "  " + now.run() + "  " + now.word() + "  " + plan.title()
                 + "  asked by " + now.request().asker()
                 + (now.state() == RunState.WAITING
-                        ? ", " + now.request().needs(now.votes()) + ", expires "
+                        ? ", " + now.request().describeNeededVotes(now.votes()) + ", expires "
                                 + Utc.clock(now.request().expires())
                         : ", " + where(now) + " of " + now.steps()
                                 + (now.last().isEmpty() ? "" : ": " + now.lastInOneLine()));

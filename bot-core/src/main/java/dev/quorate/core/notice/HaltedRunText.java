@@ -212,8 +212,8 @@ public final class HaltedRunText {
                 + (progress.left().isEmpty() ? "" : " Not undone: " + titles(progress, left(progress)) + ".");
     }
 
-    /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole sentences
-    /// with a leading space each.
+    /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
+    /// sentences with a leading space each.
     public static String ofData(ClusterState seen, Map<Address, StartVerdict> stopped) {
         var copies = seen.health() instanceof ClusterHealth.Clear health
                 ? Optional.of(new Copies(seen, health))
@@ -250,7 +250,8 @@ public final class HaltedRunText {
     /// Returns what a restarted bot reports about a run that it finds open.
     public static String found(Progress progress) {
         return switch (progress.state()) {
-            case WAITING -> "The plan still waits. It " + progress.request().needs(progress.votes()) + ".";
+            case WAITING ->
+                "The plan still waits. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
             case NEEDS_PERSON, STOPPED ->
                 Sentences.lines("The run is still halted: " + progress.last(), EventNotices.offer(progress.choices()));
             case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID ->

@@ -46,12 +46,12 @@ public final class HistoryText {
 
     static String votes(Progress run) {
         var approvers = Vote.approvals(run.votes()).stream()
-                .map(Vote::speaker)
+                .map(Vote::voterLabel)
                 .distinct()
                 .toList();
         return (approvers.isEmpty() ? "" : ", approved by " + String.join(" and ", approvers))
-                + Vote.denial(run.votes())
-                        .map(no -> ", denied by " + no.speaker())
+                + Vote.findDenial(run.votes())
+                        .map(no -> ", denied by " + no.voterLabel())
                         .orElse("");
     }
 }

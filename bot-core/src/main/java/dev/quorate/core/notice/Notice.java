@@ -1,6 +1,6 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Finding;
@@ -190,8 +190,9 @@ public sealed interface Notice {
         public String text() {
             var request = card.request();
             return "plan " + request.plan().digest().brief() + " already waits for approval: "
-                    + request.plan().title() + ". It " + request.needs() + ". Approve it on its card, or say `"
-                    + Ruling.approval(request, card.votes()) + "`.";
+                    + request.plan().title() + ". It " + request.describeNeededVotes()
+                    + ". Approve it on its card, or say `"
+                    + ApprovalDecision.approveCommand(request, card.votes()) + "`.";
         }
     }
 

@@ -35,7 +35,7 @@ public record PostMortem(Progress run) {
     }
 
     public String approvers() {
-        var names = Vote.approvals(run.votes()).stream().map(Vote::speaker).collect(Collectors.joining(", "));
+        var names = Vote.approvals(run.votes()).stream().map(Vote::voterLabel).collect(Collectors.joining(", "));
         return names.isEmpty() ? "nobody" : names;
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.approval.Logins;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.SudoLogins;
 import dev.quorate.core.approval.Vote;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +44,7 @@ public interface People {
                 return new Account(
                         chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
             }
-            var parts = words.split(Logins.BEHIND, 2);
+            var parts = words.split(SudoLogins.BEHIND, 2);
             return new Account(
                     chat,
                     parts[0],
@@ -66,7 +66,7 @@ public interface People {
         public String words() {
             return id
                     + by.map(Vote.SAID_BY::concat)
-                            .or(() -> login.map(Logins.BEHIND::concat))
+                            .or(() -> login.map(SudoLogins.BEHIND::concat))
                             .orElse("");
         }
 

@@ -1,8 +1,8 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.PlanSupporters;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
@@ -21,7 +21,7 @@ final class Fold {
     private final Place place;
     private final List<Place> mirrors;
     private final List<Vote> votes = new ArrayList<>();
-    private Support support;
+    private PlanSupporters support;
     private RunState state = RunState.WAITING;
     private Mark mark = Mark.forward(1);
     private Progress.Phase phase = Progress.Phase.UNTOUCHED;
@@ -43,7 +43,7 @@ final class Fold {
         run = first.run();
         request = proposed.request();
         digest = request.plan().digest();
-        support = Support.of(request);
+        support = PlanSupporters.of(request);
         place = proposed.place();
         mirrors = proposed.mirrors();
         baseline = request.plan().fingerprint();
@@ -90,12 +90,12 @@ final class Fold {
             case RunEvent.Voted(var vote) -> {
                 votes.add(vote);
                 support = vote instanceof Vote.Yes
-                        ? support.with(vote.person(), vote.account())
-                        : support.without(vote.person());
+                        ? support.withPerson(vote.person(), vote.account())
+                        : support.withoutPerson(vote.person());
             }
             case RunEvent.VoteLapsed(var person, _, _) -> {
                 votes.removeIf(vote -> vote.person().equals(person));
-                support = support.without(person);
+                support = support.withoutPerson(person);
             }
             case RunEvent.VoteRefused _, RunEvent.Heard _, RunEvent.Spilled _, RunEvent.Repeated _ -> {}
             case RunEvent.Permitted _ -> {
@@ -125,7 +125,7 @@ final class Fold {
             case RunEvent.NeedsPerson(var why, var offered) -> wait(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;
-                support = account.isEmpty() || isTouched() ? support : support.without(person);
+                support = account.isEmpty() || isTouched() ? support : support.withoutPerson(person);
             }
             case RunEvent.Stopped(var left) -> wait(RunState.STOPPED, left, List.of("resume", "abort"));
             case RunEvent.Skipped _ -> leave();
@@ -159,9 +159,9 @@ final class Fold {
         if (account.isEmpty() || isTouched()) {
             return true;
         }
-        support = support.with(person, account).onward(support.onward() || !person.equals(request.asker()));
+        support = support.withPerson(person, account).withOnward(support.onward() || !person.equals(request.asker()));
         return support.onward()
-                && Eligibility.suffices(request, support.people().keySet());
+                && ApprovalEligibility.hasEnoughPeople(request, support.people().keySet());
     }
 
     private void to(Mark at, Progress.Phase now) {
@@ -211,12 +211,12 @@ final class Fold {
         last = why;
         choices = offered;
         stopAsked = false;
-        support = support.onward(false);
+        support = support.withOnward(false);
     }
 
     private void goOn() {
         state = RunState.RUNNING;
-        support = support.onward(true);
+        support = support.withOnward(true);
         choices = List.of();
         stopAsked = false;
         deferrals = 0;

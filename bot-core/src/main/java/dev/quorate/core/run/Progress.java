@@ -1,7 +1,7 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.approval.PlanSupporters;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
@@ -42,7 +42,7 @@ public record Progress(
         List<Place> mirrors,
         RunState state,
         List<Vote> votes,
-        Support support,
+        PlanSupporters support,
         Mark mark,
         Phase phase,
         int verified,

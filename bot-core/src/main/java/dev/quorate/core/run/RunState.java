@@ -44,7 +44,7 @@ public enum RunState {
         if (this == FAILED && mark.isBack()) {
             return "aborted";
         }
-        return this == DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : word();
+        return this == DENIED && Vote.findDenial(votes).isEmpty() ? "withdrawn" : word();
     }
 
     public static RunState of(String word) {

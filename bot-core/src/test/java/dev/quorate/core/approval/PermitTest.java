@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 class PermitTest {
     @Test
     void it_is_for_the_request_that_was_approved_and_names_the_votes() {
-        var request = RulingTest.request(Plans.replace(), 1, false, false);
-        var vote = RulingTest.yes(request, RulingTest.BOB);
-        assertThat(RulingTest.with(request, List.of(), vote, RulingTest.BOB, RulingTest.SOON))
-                .isInstanceOfSatisfying(Ruling.Permitted.class, permitted -> {
+        var request = ApprovalDecisionTest.request(Plans.replace(), 1, false, false);
+        var vote = ApprovalDecisionTest.yes(request, ApprovalDecisionTest.BOB);
+        assertThat(ApprovalDecisionTest.with(
+                        request, List.of(), vote, ApprovalDecisionTest.BOB, ApprovalDecisionTest.SOON))
+                .isInstanceOfSatisfying(ApprovalDecision.Permitted.class, permitted -> {
                     var permit = permitted.permit();
                     assertThat(permit.request()).isEqualTo(request);
                     assertThat(permit.plan()).isEqualTo(request.plan());
@@ -28,18 +29,18 @@ class PermitTest {
     @Test
     void a_request_says_how_many_of_whom_it_needs_and_who_does_not_count() {
         var rule = new Rule(2, Set.of("sre", "etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var request = new Request(Plans.replace(), rule, RulingTest.POSTED, RulingTest.SOON);
-        assertThat(request.needs()).isEqualTo("needs 2 of etcd-oncall, sre, not alice");
+        var request = new Request(Plans.replace(), rule, ApprovalDecisionTest.POSTED, ApprovalDecisionTest.SOON);
+        assertThat(request.describeNeededVotes()).isEqualTo("needs 2 of etcd-oncall, sre, not alice");
     }
 
     @Test
     void a_request_is_held_to_the_standard_rule_of_its_plan_s_risk() {
         var plan = Plans.replace();
-        var request = Request.of(plan, Policy.standard(), RulingTest.POSTED, Origin.UNKNOWN);
+        var request = Request.of(plan, ApprovalPolicy.defaults(), ApprovalDecisionTest.POSTED, Origin.UNKNOWN);
         assertThat(request.plan()).isEqualTo(plan);
-        assertThat(request.rule()).isEqualTo(Policy.standard().rule(plan.risk()));
+        assertThat(request.rule()).isEqualTo(ApprovalPolicy.defaults().ruleFor(plan.risk()));
         assertThat(request.expires())
-                .isEqualTo(RulingTest.POSTED.plus(request.rule().expires()));
-        assertThat(Policy.standard().rule(Risk.DISASTER).approvals()).isEqualTo(2);
+                .isEqualTo(ApprovalDecisionTest.POSTED.plus(request.rule().expires()));
+        assertThat(ApprovalPolicy.defaults().ruleFor(Risk.DISASTER).approvals()).isEqualTo(2);
     }
 }

@@ -20,8 +20,11 @@ import org.junit.jupiter.api.Test;
 /// set of names and a flag. For another seed, use `-Dquorate.seed=N`.
 class RandomVotesTest {
     private static final long SEED = Long.getLong("quorate.seed", 20_261_122L);
-    private static final List<Person> PEOPLE =
-            List.of(RulingTest.ALICE, RulingTest.BOB, RulingTest.CAROL, RulingTest.DAVE);
+    private static final List<Person> PEOPLE = List.of(
+            ApprovalDecisionTest.ALICE,
+            ApprovalDecisionTest.BOB,
+            ApprovalDecisionTest.CAROL,
+            ApprovalDecisionTest.DAVE);
 
     private enum Answer {
         NOT_COUNTED,
@@ -83,17 +86,17 @@ class RandomVotesTest {
                 Scene.of(1).state(),
                 Plans.steps().subList(0, 1));
         for (var round = 0; round < 1_000; round++) {
-            var request = RulingTest.request(plan, 1 + random.nextInt(3), random.nextBoolean(), false);
+            var request = ApprovalDecisionTest.request(plan, 1 + random.nextInt(3), random.nextBoolean(), false);
             var oracle = new Oracle(request);
             var counted = new ArrayList<Vote>();
-            var now = RulingTest.POSTED;
+            var now = ApprovalDecisionTest.POSTED;
             for (var turn = 0; turn < 12; turn++) {
                 now = now.plusSeconds(random.nextInt(150));
                 var person = PEOPLE.get(random.nextInt(PEOPLE.size()));
                 var rightPlan = random.nextInt(5) > 0;
                 var vote = vote(random, person, rightPlan ? plan.digest() : new Digest("0b".repeat(32)), now);
-                var ruling = RulingTest.with(request, counted, vote, person, now);
-                var answer = answer(ruling);
+                var approvalDecision = ApprovalDecisionTest.with(request, counted, vote, person, now);
+                var answer = answer(approvalDecision);
                 assertThat(answer)
                         .as("seed %s, round %s, turn %s: %s", SEED, round, turn, vote)
                         .isEqualTo(oracle.hears(vote, rightPlan, now));
@@ -101,7 +104,7 @@ class RandomVotesTest {
                 if (answer != Answer.NOT_COUNTED) {
                     counted.add(vote);
                 }
-                if (ruling instanceof Ruling.Permitted(var permit)) {
+                if (approvalDecision instanceof ApprovalDecision.Permitted(var permit)) {
                     assertThat(permit.votes()).extracting(Vote::person).doesNotContain("alice", "dave");
                 }
             }
@@ -122,13 +125,14 @@ class RandomVotesTest {
                         Optional.empty());
     }
 
-    private static Answer answer(Ruling ruling) {
-        return switch (ruling) {
-            case Ruling.NotCounted _ -> Answer.NOT_COUNTED;
-            case Ruling.Waiting _ -> Answer.WAITING;
-            case Ruling.Permitted _ -> Answer.PERMITTED;
-            case Ruling.Denied _ -> Answer.DENIED;
-            case Ruling.Expired _ -> throw new AssertionError("a vote that counts cannot find the plan expired");
+    private static Answer answer(ApprovalDecision approvalDecision) {
+        return switch (approvalDecision) {
+            case ApprovalDecision.NotCounted _ -> Answer.NOT_COUNTED;
+            case ApprovalDecision.Waiting _ -> Answer.WAITING;
+            case ApprovalDecision.Permitted _ -> Answer.PERMITTED;
+            case ApprovalDecision.Denied _ -> Answer.DENIED;
+            case ApprovalDecision.Expired _ ->
+                throw new AssertionError("a vote that counts cannot find the plan expired");
         };
     }
 }

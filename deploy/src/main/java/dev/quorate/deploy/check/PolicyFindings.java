@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
@@ -17,15 +17,15 @@ final class PolicyFindings {
     static List<CheckLine> of(Configuration configuration) {
         var groups = configuration
                 .policy()
-                .among(configuration.clusters().stream()
+                .groupByRules(configuration.clusters().stream()
                         .map(cluster -> cluster.inventory().name())
                         .toList());
         return groups.entrySet().stream()
-                .flatMap(group -> Policy.RISKS.stream()
+                .flatMap(group -> ApprovalPolicy.RISKS.stream()
                         .map(risk -> rule(
                                 configuration,
                                 risk.word() + (groups.size() > 1 ? " in " + named(group.getValue()) : ""),
-                                group.getKey().rule(risk))))
+                                group.getKey().ruleFor(risk))))
                 .toList();
     }
 

@@ -2,8 +2,8 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
@@ -70,7 +70,7 @@ final class RehearsalStage implements AutoCloseable {
                 new Parts(
                         List.of(new Watched(inventory, cluster, cluster)),
                         Runbooks.all(),
-                        Policy.standard(),
+                        ApprovalPolicy.defaults(),
                         people,
                         store,
                         clock),

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.watch.WatchSettings;
 import java.util.List;
@@ -12,7 +12,7 @@ public record Configuration(
         Store store,
         List<ClusterSettings> clusters,
         ConfiguredPeople people,
-        Policy policy,
+        ApprovalPolicy policy,
         Chats chats,
         Witnesses witnesses,
         Optional<HttpSettings> http,

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterName;
@@ -36,45 +36,46 @@ final class PolicySection {
     }
 
     /// `clusters` already has the defaults in each cluster.
-    Policy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
+    ApprovalPolicy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
         var written = written(policy);
-        var common = changed(Policy.standard(), written);
-        var own = new HashMap<ClusterName, Policy>();
+        var common = changed(ApprovalPolicy.defaults(), written);
+        var own = new HashMap<ClusterName, ApprovalPolicy>();
         Mistakes.each(
                 clusters.get().section("one key for each cluster").values().entrySet(), cluster -> {
                     if (ClustersSection.isName(cluster.getKey())) {
                         var overrides = written(cluster.getValue().find("policy"));
                         var rules = changed(common, overrides);
                         Mistakes.each(
-                                Policy.RISKS,
+                                ApprovalPolicy.RISKS,
                                 risk -> refuseEmptyGroups(
                                         risk,
-                                        rules.rule(risk),
+                                        rules.ruleFor(risk),
                                         overrides.getOrDefault(risk, written.getOrDefault(risk, root))));
                         if (!rules.equals(common)) {
                             own.put(new ClusterName(cluster.getKey()), rules);
                         }
                     }
                 });
-        return new Policy(common.rules(), own);
+        return new ApprovalPolicy(common.rules(), own);
     }
 
     private static Map<Risk, YamlField> written(Optional<YamlField> policy) {
         var written = new EnumMap<Risk, YamlField>(Risk.class);
-        policy.map(field -> field.section(Policy.RISKS.stream().map(Risk::word).toList()))
-                .ifPresent(section -> Policy.RISKS.forEach(
+        policy.map(field -> field.section(
+                        ApprovalPolicy.RISKS.stream().map(Risk::word).toList()))
+                .ifPresent(section -> ApprovalPolicy.RISKS.forEach(
                         risk -> section.find(risk.word()).ifPresent(field -> written.put(risk, field))));
         return written;
     }
 
-    private static Policy changed(Policy standard, Map<Risk, YamlField> written) {
+    private static ApprovalPolicy changed(ApprovalPolicy standard, Map<Risk, YamlField> written) {
         var rules = new EnumMap<>(standard.rules());
         Mistakes.each(
                 written.entrySet(),
                 one -> rules.put(
                         one.getKey(),
-                        changed(standard.rule(one.getKey()), one.getValue().section(KEYS))));
-        return new Policy(rules);
+                        changed(standard.ruleFor(one.getKey()), one.getValue().section(KEYS))));
+        return new ApprovalPolicy(rules);
     }
 
     private static Rule changed(Rule standard, Section section) {

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.watch.WatchSettings;
@@ -23,11 +23,15 @@ final class WatchSection {
 
     /// `listens`: the page and the metrics show every cluster, so all are observed.
     static WatchSettings read(
-            YamlField field, List<ClusterSettings> clusters, Policy policy, ConfiguredPeople people, boolean listens) {
+            YamlField field,
+            List<ClusterSettings> clusters,
+            ApprovalPolicy policy,
+            ConfiguredPeople people,
+            boolean listens) {
         var onCall = new HashMap<ClusterName, Set<String>>();
         Mistakes.each(field.section("one key for each cluster").values().entrySet(), cluster -> {
             var name = new ClusterName(cluster.getKey());
-            var approvers = policy.in(name).rule(Risk.DESTRUCTIVE).from();
+            var approvers = policy.forCluster(name).ruleFor(Risk.DESTRUCTIVE).from();
             cluster.getValue()
                     .find("watch")
                     .flatMap(watch -> groups(watch, approvers, people))

@@ -99,7 +99,8 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 + plan.digest().brief() + " in " + ask.cluster() + ": "
                 + plan.title() + ", " + plan.steps().size() + " steps, "
                 + plan.risk().word()
-                + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; " + request.needs()
+                + ask.reason().map(why -> ", because " + why).orElse(", no reason given") + "; "
+                + request.describeNeededVotes()
                 + ", until " + Times.second(request.expires());
     }
 

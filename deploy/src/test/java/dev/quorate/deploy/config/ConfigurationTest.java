@@ -121,7 +121,7 @@ final class ConfigurationTest {
         var written = read(ConfigurationFolder.WHOLE).policy();
         var silent = read(ConfigurationFolder.CONSOLE_ONLY).policy();
         assertThat(silent).isEqualTo(written);
-        assertThat(silent.rule(Risk.DISASTER))
+        assertThat(silent.ruleFor(Risk.DISASTER))
                 .isEqualTo(new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true));
     }
 
@@ -130,9 +130,9 @@ final class ConfigurationTest {
         var policy = read(ConfigurationFolder.CONSOLE_ONLY
                         + "policy: {destructive: {expires: 1h}, changing: {reason: required}}\n")
                 .policy();
-        assertThat(policy.rule(Risk.DESTRUCTIVE))
+        assertThat(policy.ruleFor(Risk.DESTRUCTIVE))
                 .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofHours(1), true, false));
-        assertThat(policy.rule(Risk.CHANGING))
+        assertThat(policy.ruleFor(Risk.CHANGING))
                 .isEqualTo(new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false));
     }
 

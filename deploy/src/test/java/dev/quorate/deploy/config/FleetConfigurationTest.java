@@ -94,10 +94,11 @@ final class FleetConfigurationTest {
     void a_clusters_policy_changes_only_what_it_names() {
         var policy = read(FLEET).policy();
 
-        assertThat(policy.in(PROD).rule(Risk.CHANGING).approvals()).isEqualTo(2);
-        assertThat(policy.in(STAGING).rule(Risk.CHANGING).approvals()).isEqualTo(1);
-        assertThat(policy.in(STAGING).rule(Risk.CHANGING).expires()).isEqualTo(Duration.ofHours(1));
-        assertThat(policy.in(STAGING).rule(Risk.DISASTER)).isEqualTo(policy.rule(Risk.DISASTER));
+        assertThat(policy.forCluster(PROD).ruleFor(Risk.CHANGING).approvals()).isEqualTo(2);
+        assertThat(policy.forCluster(STAGING).ruleFor(Risk.CHANGING).approvals())
+                .isEqualTo(1);
+        assertThat(policy.forCluster(STAGING).ruleFor(Risk.CHANGING).expires()).isEqualTo(Duration.ofHours(1));
+        assertThat(policy.forCluster(STAGING).ruleFor(Risk.DISASTER)).isEqualTo(policy.ruleFor(Risk.DISASTER));
         assertThat(complaint("from: [dev]", "from: [qa]"))
                 .startsWith("quorate.yaml:16: clusters.staging.policy.changing: nobody is in the group qa");
     }

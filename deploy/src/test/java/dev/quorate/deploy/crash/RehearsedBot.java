@@ -1,6 +1,6 @@
 package dev.quorate.deploy.crash;
 
-import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
@@ -52,7 +52,7 @@ final class RehearsedBot {
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
         engine = RehearsalBot.builder(clock, new Store(journal, store.outbox(), store.inbox(), store.disk()))
                 .cluster(kept.simulated().inventory(List.of("console:ops")), cluster)
-                .policy(new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)))
+                .policy(new ApprovalPolicy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)))
                 .onCall("alice", "bob", "carol")
                 .build();
         engine.connect(List.of(chat));

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.record;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
@@ -124,7 +124,7 @@ final class RecordedRun {
         for (var risk : List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER)) {
             rules.put(risk, new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false));
         }
-        return Request.of(plan, new Policy(rules), posted, Origin.UNKNOWN);
+        return Request.of(plan, new ApprovalPolicy(rules), posted, Origin.UNKNOWN);
     }
 
     /// Writes the whole run.

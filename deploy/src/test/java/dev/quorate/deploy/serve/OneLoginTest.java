@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.ApprovalEligibility;
 import dev.quorate.core.notice.PostMortem;
 import dev.quorate.core.run.RunState;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class OneLoginTest {
             assertThat(new PostMortem(bot.newestRun()).approvers()).isEqualTo("bob (logged in as core)");
 
             var run = bot.newestRun();
-            assertThat(Eligibility.sharedLogin(
+            assertThat(ApprovalEligibility.refuseSharedLogin(
                             run.request(), run.votes(), run.support(), "carol", "unix:carol, logged in as ubuntu"))
                     .isPresent();
         }

@@ -3,8 +3,8 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.Address;
@@ -328,7 +328,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         var named = newest();
         var plan = restoreFrom(named);
         var place = new Place("console:ops", "");
-        var request = Request.of(plan, Policy.standard(), clock.now(), Origin.UNKNOWN);
+        var request = Request.of(plan, ApprovalPolicy.defaults(), clock.now(), Origin.UNKNOWN);
         var waiting = Progress.of(
                 List.of(new Entry(new RunId("run"), 1, clock.now(), new RunEvent.Proposed(request, place))));
         open.add(waiting);

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.stage;
 
+import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
@@ -139,7 +139,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         private Store store;
         private List<Watched> clusters = List.of();
         private List<Runbook> runbooks = Runbooks.all();
-        private Policy policy = Policy.standard();
+        private ApprovalPolicy policy = ApprovalPolicy.defaults();
         private People people = new Roster(Map.of(
                 new Account("unix", "alice"), new Person("alice", ON_CALL),
                 new Account("slack", "U1"), new Person("alice", ON_CALL),
@@ -171,7 +171,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
             return this;
         }
 
-        public Builder policy(Policy policy) {
+        public Builder policy(ApprovalPolicy policy) {
             this.policy = policy;
             return this;
         }
@@ -203,7 +203,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
 
         /// Sets one rule for every risk.
         public Builder rule(Rule rule) {
-            return policy(new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)));
+            return policy(new ApprovalPolicy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)));
         }
 
         /// Makes these logins the only people. All are on call.

@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardView;
@@ -41,7 +41,7 @@ record CardJson(Card card, NoticeJson line) {
         var plan = card.request().plan();
         var brief = plan.digest().brief();
         var choices = card.state() == RunState.WAITING
-                ? "Say: " + Ruling.approval(card.request(), card.votes()) + " | deny " + brief
+                ? "Say: " + ApprovalDecision.approveCommand(card.request(), card.votes()) + " | deny " + brief
                         + " because ... | withdraw " + brief
                 : Choices.inWords(card).plain();
         return (CardView.whole(card).text() + "\n\nplan " + brief + " was made from the cluster as it was at "
@@ -68,7 +68,7 @@ record CardJson(Card card, NoticeJson line) {
 
     private Fields asked(Fields fields) {
         return fields.with("expires", card.request().expires().toString())
-                .with("needs", card.request().needs())
+                .with("needs", card.request().describeNeededVotes())
                 .objects("votes", votes())
                 .with("missing", missing());
     }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.approval.Logins;
+import dev.quorate.core.approval.SudoLogins;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystems;
@@ -44,6 +44,6 @@ record Peer(String user, boolean root, Optional<String> login) {
 
     /// Returns the display name: `bob`, or `bob, logged in as alice`.
     String named() {
-        return user + login.map(Logins.BEHIND::concat).orElse("");
+        return user + login.map(SudoLogins.BEHIND::concat).orElse("");
     }
 }

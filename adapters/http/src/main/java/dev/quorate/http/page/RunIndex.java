@@ -115,7 +115,7 @@ final class RunIndex {
         var run = Progress.of(entries);
         var ask = run.request().plan().ask();
         var title = run.request().plan().title().replaceFirst(Pattern.quote(" in " + ask.cluster()) + "$", "");
-        var approvers = run.votes().stream().filter(Vote.Yes.class::isInstance).map(Vote::speaker);
+        var approvers = run.votes().stream().filter(Vote.Yes.class::isInstance).map(Vote::voterLabel);
         var reason = ask.reason()
                 .or(() -> run.votes().stream()
                         .flatMap(vote -> vote instanceof Vote.Yes yes ? yes.reason().stream() : Stream.empty())

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 /// - **Until when**: from the posting of the plan until it expires, unless the person withdraws. A run that is
 ///   paused before its first change, or after the plan has expired, needs consent from somebody other than the
 ///   asker.
-public final class Eligibility {
+public final class ApprovalEligibility {
     /// The first sentence of every refusal of a vote.
     public static final String NOT_COUNTED = "The vote does not count.";
 
-    private Eligibility() {}
+    private ApprovalEligibility() {}
 
     /// A reason why a person's approval does not count, whenever it is checked.
-    private enum Flaw {
+    private enum Disqualification {
         NOT_KNOWN,
         ASKER,
         OUTSIDER,
@@ -39,98 +39,104 @@ public final class Eligibility {
         UNREAD
     }
 
-    private static Optional<Flaw> flaw(Request request, String name, String account, Standing now) {
+    private static Optional<Disqualification> findFlaw(
+            Request request, String name, String account, AccountStatus now) {
         if (now.person().filter(person -> person.name().equals(name)).isEmpty()) {
-            return Optional.of(Flaw.NOT_KNOWN);
+            return Optional.of(Disqualification.NOT_KNOWN);
         }
         if (name.equals(request.asker())
                 || request.origin().accounts().contains(account)
-                || request.origin().accounts().contains(Logins.without(account))) {
-            return Optional.of(Flaw.ASKER);
+                || request.origin().accounts().contains(SudoLogins.stripLogin(account))) {
+            return Optional.of(Disqualification.ASKER);
         }
         if (now.person().filter(request.rule()::allows).isEmpty()) {
-            return Optional.of(Flaw.OUTSIDER);
+            return Optional.of(Disqualification.OUTSIDER);
         }
         if (now.doubt().isPresent()) {
-            return Optional.of(Flaw.IN_DOUBT);
+            return Optional.of(Disqualification.IN_DOUBT);
         }
-        return now.unread().map(_ -> Flaw.UNREAD);
+        return now.unread().map(_ -> Disqualification.UNREAD);
     }
 
     /// Checks that there are enough people: one more than the required approvals, with or without the asker.
-    public static boolean suffices(Request request, Set<String> people) {
+    public static boolean hasEnoughPeople(Request request, Set<String> people) {
         var approvals = request.rule().approvals();
         var others = people.contains(request.asker()) ? people.size() - 1 : people.size();
         return others >= approvals && people.size() > approvals;
     }
 
     /// Returns why this vote does not count, worded for the voter.
-    static Optional<Refusal> objection(Request request, List<Vote> counted, Vote offered, Facts facts, Instant now) {
+    static Optional<Refusal> checkVote(
+            Request request, List<Vote> counted, Vote offered, ConsentFacts facts, Instant now) {
         var voter = facts.voter(offered.account());
-        var flaw = flaw(request, offered.person(), offered.account(), voter);
-        if (!offered.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Flaw.NOT_KNOWN))) {
-            return Objections.anotherPlanOrPerson(request);
+        var flaw = findFlaw(request, offered.person(), offered.account(), voter);
+        if (!offered.digest().equals(request.plan().digest()) || flaw.equals(Optional.of(Disqualification.NOT_KNOWN))) {
+            return VoteRefusals.anotherPlanOrPerson(request);
         }
         if (!request.isOpen(now)) {
-            return Objections.over(request, now);
+            return VoteRefusals.planExpired(request, now);
         }
         return switch (offered) {
-            case Vote.No no -> denial(request, no, voter, flaw);
+            case Vote.No no -> checkDenial(request, no, voter, flaw);
             case Vote.Yes yes ->
-                flaw.flatMap(why -> objection(request, yes, voter, why))
-                        .or(() -> Logins.shared(request, voters(counted), yes.person(), yes.account())
-                                .map(why -> Objections.sharedLogin(request, NOT_COUNTED, why)))
-                        .or(() -> inWords(request, counted, yes))
-                        .or(() -> absent(request, facts.asker())
-                                .flatMap(why -> Objections.alone(
+                flaw.flatMap(why -> refuseForFlaw(request, yes, voter, why))
+                        .or(() -> SudoLogins.findSharedLogin(
+                                        request, voterAccounts(counted), yes.person(), yes.account())
+                                .map(why -> VoteRefusals.sharedLogin(request, NOT_COUNTED, why)))
+                        .or(() -> checkApprovalWording(request, counted, yes))
+                        .or(() -> explainAbsentAsker(request, facts.asker())
+                                .flatMap(why -> VoteRefusals.askerDoesNotCount(
                                         request,
                                         why,
-                                        orphaned(request, facts.asker().person())
+                                        explainUnknownAsker(
+                                                        request, facts.asker().person())
                                                 .isPresent())));
         };
     }
 
-    private static Optional<Refusal> objection(Request request, Vote.Yes yes, Standing now, Flaw flaw) {
-        return switch (flaw) {
-            case NOT_KNOWN -> Objections.anotherPlanOrPerson(request);
-            case ASKER -> Objections.asker(request, yes.person());
-            case OUTSIDER -> Objections.outsider(request, yes.person());
-            case IN_DOUBT -> now.doubt().flatMap(Objections::refusedByChat);
-            case UNREAD -> Objections.unread(request, now.unread().orElse("nobody knows why"));
+    private static Optional<Refusal> refuseForFlaw(
+            Request request, Vote.Yes yes, AccountStatus now, Disqualification disqualification) {
+        return switch (disqualification) {
+            case NOT_KNOWN -> VoteRefusals.anotherPlanOrPerson(request);
+            case ASKER -> VoteRefusals.ownPlan(request, yes.person());
+            case OUTSIDER -> VoteRefusals.notInGroup(request, yes.person());
+            case IN_DOUBT -> now.doubt().flatMap(VoteRefusals::refusedByChat);
+            case UNREAD -> VoteRefusals.planUnreadable(request, now.unread().orElse("nobody knows why"));
         };
     }
 
     /// Only the asker and those who may approve may deny. Denying a plan does not require having read it.
-    private static Optional<Refusal> denial(Request request, Vote.No no, Standing now, Optional<Flaw> flaw) {
-        if (flaw.equals(Optional.of(Flaw.OUTSIDER))) {
-            return Objections.outsider(request, no.person());
+    private static Optional<Refusal> checkDenial(
+            Request request, Vote.No no, AccountStatus now, Optional<Disqualification> flaw) {
+        if (flaw.equals(Optional.of(Disqualification.OUTSIDER))) {
+            return VoteRefusals.notInGroup(request, no.person());
         }
         return now.doubt()
-                .flatMap(Objections::refusedByChat)
-                .or(() -> no.reason().isBlank() ? Objections.noReason(request) : Optional.empty());
+                .flatMap(VoteRefusals::refusedByChat)
+                .or(() -> no.reason().isBlank() ? VoteRefusals.denialWithoutReason(request) : Optional.empty());
     }
 
     /// Returns what the approver must add to the command or change in it.
-    private static Optional<Refusal> inWords(Request request, List<Vote> counted, Vote.Yes yes) {
+    private static Optional<Refusal> checkApprovalWording(Request request, List<Vote> counted, Vote.Yes yes) {
         if (counted.stream().anyMatch(vote -> vote.person().equals(yes.person()))) {
-            return Objections.votedAlready(yes.person());
+            return VoteRefusals.votedAlready(yes.person());
         }
         var cluster = request.plan().ask().cluster();
         var another = yes.named().filter(named -> !named.means(cluster));
         if (another.isPresent()) {
-            return Objections.anotherCluster(request, counted, another.get());
+            return VoteRefusals.anotherCluster(request, counted, another.get());
         }
-        if (Ruling.lacksReason(request, counted) && Ruling.lacksReason(request, List.of(yes))) {
-            return Objections.unreasoned(request, counted);
+        if (ApprovalDecision.lacksReason(request, counted) && ApprovalDecision.lacksReason(request, List.of(yes))) {
+            return VoteRefusals.approvalWithoutReason(request, counted);
         }
         return request.rule().typeClusterName() && yes.named().isEmpty()
-                ? Objections.unnamed(request, counted)
+                ? VoteRefusals.clusterNameMissing(request, counted)
                 : Optional.empty();
     }
 
     /// Checks that a recorded vote can have counted, so that a damaged record does not yield a permit. Any vote
     /// that some version of the bot counted passes, so that a half-finished run continues.
-    static boolean isSound(Request request, Digest digest, Vote.Yes vote) {
+    static boolean isValidStoredVote(Request request, Digest digest, Vote.Yes vote) {
         var cluster = request.plan().ask().cluster();
         return vote.digest().equals(digest)
                 && !vote.person().equals(request.asker())
@@ -140,7 +146,7 @@ public final class Eligibility {
     }
 
     /// Returns one sentence on why the plan is void: its asker is not known as the same person any more.
-    public static Optional<String> orphaned(Request request, Optional<Person> asker) {
+    public static Optional<String> explainUnknownAsker(Request request, Optional<Person> asker) {
         var name = request.asker();
         var accounts = request.origin().accounts();
         return asker.isEmpty()
@@ -154,83 +160,87 @@ public final class Eligibility {
     }
 
     /// Returns one sentence on why the asker does not currently count as one of the required people.
-    public static Optional<String> absent(Request request, Standing asker) {
-        return orphaned(request, asker.person())
+    public static Optional<String> explainAbsentAsker(Request request, AccountStatus asker) {
+        return explainUnknownAsker(request, asker.person())
                 .or(() -> asker.doubt()
                         .map(Refusal::why)
                         .or(asker::unread)
                         .map(why -> request.asker() + ", who asked for this plan, does not count at the moment: "
-                                + Objections.sentence(why)));
+                                + VoteRefusals.withFullStop(why)));
     }
 
     /// Returns one sentence on why an approval that once counted has lapsed.
-    public static Optional<String> lapse(Request request, String person, String account, Standing now) {
-        return flaw(request, person, account, now).map(flaw -> switch (flaw) {
+    public static Optional<String> explainLapse(Request request, String person, String account, AccountStatus now) {
+        return findFlaw(request, person, account, now).map(disqualification -> switch (disqualification) {
             case NOT_KNOWN ->
                 account + ", from which " + person + " approved, is not known as " + person + " any more.";
             case ASKER -> account + ", from which " + person + " approved, belongs to the person who asked.";
             case OUTSIDER ->
-                person + ", who approved, is not in " + request.rule().groups() + " any more.";
-            case IN_DOUBT -> lapsed(person, now.doubt().map(Refusal::why).orElse(""));
+                person + ", who approved, is not in " + request.rule().groupNames() + " any more.";
+            case IN_DOUBT -> describeLapse(person, now.doubt().map(Refusal::why).orElse(""));
             case UNREAD ->
-                lapsed(
+                describeLapse(
                         person,
                         "not all of the plan can be read there: " + now.unread().orElse(""));
         });
     }
 
-    private static String lapsed(String person, String why) {
-        return "The approval of " + person + " does not count any more: " + Objections.sentence(why);
+    private static String describeLapse(String person, String why) {
+        return "The approval of " + person + " does not count any more: " + VoteRefusals.withFullStop(why);
     }
 
     /// Returns one sentence on why the run cannot continue; the first reason if there are several.
     ///
     /// - `touched`: whether something was already changed. Until then, a plan whose asker is gone is void, no
     ///   matter who else supports it
-    public static Optional<String> objection(Request request, Support support, boolean touched, Facts facts) {
-        var orphaned = orphaned(request, facts.asker().person());
+    public static Optional<String> checkSupport(
+            Request request, PlanSupporters support, boolean touched, ConsentFacts facts) {
+        var orphaned = explainUnknownAsker(request, facts.asker().person());
         if (orphaned.isPresent() && !touched) {
             return orphaned;
         }
         var why = new ArrayList<String>();
         var people = new HashSet<String>();
         support.people()
-                .forEach((person, account) ->
-                        lapse(request, facts, person, account).ifPresentOrElse(why::add, () -> people.add(person)));
-        return suffices(request, people)
+                .forEach((person, account) -> explainLapse(request, facts, person, account)
+                        .ifPresentOrElse(why::add, () -> people.add(person)));
+        return hasEnoughPeople(request, people)
                 ? Optional.empty()
-                : Optional.of(why.isEmpty() ? Objections.tooFew(request, support) : why.getFirst());
+                : Optional.of(why.isEmpty() ? VoteRefusals.describeTooFew(request, support) : why.getFirst());
     }
 
-    private static Optional<String> lapse(Request request, Facts facts, String person, String account) {
+    private static Optional<String> explainLapse(Request request, ConsentFacts facts, String person, String account) {
         return person.equals(request.asker())
-                ? absent(request, facts.asker())
-                : lapse(request, person, account, facts.voter(account));
+                ? explainAbsentAsker(request, facts.asker())
+                : explainLapse(request, person, account, facts.voter(account));
     }
 
     /// Returns why a `resume` or `retry` from this account is not another person's consent.
-    public static Optional<Refusal> sharedLogin(
-            Request request, List<Vote> votes, Support support, String person, String account) {
-        return Logins.shared(
-                        request, Stream.concat(voters(votes), support.people().entrySet().stream()), person, account)
-                .map(why -> Objections.sharedLogin(request, "I did nothing.", why));
+    public static Optional<Refusal> refuseSharedLogin(
+            Request request, List<Vote> votes, PlanSupporters support, String person, String account) {
+        return SudoLogins.findSharedLogin(
+                        request,
+                        Stream.concat(voterAccounts(votes), support.people().entrySet().stream()),
+                        person,
+                        account)
+                .map(why -> VoteRefusals.sharedLogin(request, "I did nothing.", why));
     }
 
-    private static Stream<Map.Entry<String, String>> voters(List<Vote> votes) {
+    private static Stream<Map.Entry<String, String>> voterAccounts(List<Vote> votes) {
         return votes.stream().map(vote -> Map.entry(vote.person(), vote.account()));
     }
 
     /// Describes who must still consent to a run that is paused before its first change.
-    public static String missing(Request request, Support support) {
-        return Objections.tooFew(request, support);
+    public static String describeMissingConsent(Request request, PlanSupporters support) {
+        return VoteRefusals.describeTooFew(request, support);
     }
 
     /// Returns the lapsed votes, each with its reason. Checks only the voters that are in `facts`.
-    public static Map<Vote, String> lapsed(Request request, List<Vote> votes, Facts facts) {
+    public static Map<Vote, String> findLapsedVotes(Request request, List<Vote> votes, ConsentFacts facts) {
         var lapsed = new LinkedHashMap<Vote, String>();
         for (var vote : votes) {
             if (vote instanceof Vote.Yes && facts.voters().containsKey(vote.account())) {
-                lapse(request, vote.person(), vote.account(), facts.voter(vote.account()))
+                explainLapse(request, vote.person(), vote.account(), facts.voter(vote.account()))
                         .ifPresent(why -> lapsed.put(vote, why));
             }
         }
@@ -240,8 +250,8 @@ public final class Eligibility {
     /// Returns why the asker's `resume` or `retry` is not enough to continue a run.
     ///
     /// - `over`: whether the plan has expired
-    public static Optional<Refusal> askerAlone(
-            Request request, Support support, boolean touched, boolean over, String word) {
+    public static Optional<Refusal> refuseAskerAlone(
+            Request request, PlanSupporters support, boolean touched, boolean over, String word) {
         if (touched && !over) {
             return Optional.empty();
         }
@@ -249,6 +259,6 @@ public final class Eligibility {
         if (!touched && !support.people().containsKey(request.asker())) {
             return Optional.empty();
         }
-        return Objections.askerAlone(request, touched, word);
+        return VoteRefusals.askerAlone(request, touched, word);
     }
 }

@@ -6,12 +6,12 @@ import java.util.Map;
 ///
 /// - `asker`: the current owner of the asker's accounts
 /// - `voters`: by account
-public record Facts(Standing asker, Map<String, Standing> voters) {
-    public Facts {
+public record ConsentFacts(AccountStatus asker, Map<String, AccountStatus> voters) {
+    public ConsentFacts {
         voters = Map.copyOf(voters);
     }
 
-    public Standing voter(String account) {
-        return voters.getOrDefault(account, Standing.NOBODY);
+    public AccountStatus voter(String account) {
+        return voters.getOrDefault(account, AccountStatus.NOBODY);
     }
 }

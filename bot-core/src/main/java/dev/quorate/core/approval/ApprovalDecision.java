@@ -8,23 +8,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The policy's decision on a request and its votes. Pure: the same votes and time give the same ruling.
-public sealed interface Ruling {
+public sealed interface ApprovalDecision {
     /// `missing` more people must approve.
-    record Waiting(int missing) implements Ruling {}
+    record Waiting(int missing) implements ApprovalDecision {}
 
-    record Permitted(Permit permit) implements Ruling {}
+    record Permitted(Permit permit) implements ApprovalDecision {}
 
-    record Denied(Vote.No vote) implements Ruling {}
+    record Denied(Vote.No vote) implements ApprovalDecision {}
 
-    record Expired(Instant since) implements Ruling {}
+    record Expired(Instant since) implements ApprovalDecision {}
 
     /// The vote that was offered does not count, and why.
-    record NotCounted(Refusal refusal) implements Ruling {}
+    record NotCounted(Refusal refusal) implements ApprovalDecision {}
 
     /// Returns the ruling with one more vote. That vote counts only if Eligibility has no objection.
-    static Ruling with(Request request, List<Vote> counted, Vote offered, Facts facts, Instant now) {
-        return Eligibility.objection(request, counted, offered, facts, now)
-                .<Ruling>map(NotCounted::new)
+    static ApprovalDecision withVote(
+            Request request, List<Vote> counted, Vote offered, ConsentFacts facts, Instant now) {
+        return ApprovalEligibility.checkVote(request, counted, offered, facts, now)
+                .<ApprovalDecision>map(NotCounted::new)
                 .orElseGet(() -> {
                     var all = new ArrayList<>(counted);
                     all.add(offered);
@@ -34,14 +35,14 @@ public sealed interface Ruling {
 
     /// Returns the ruling on votes that were each accepted when cast. Checks them against the rule again, so that a
     /// vote read from a damaged record cannot yield a permit.
-    static Ruling of(Request request, List<Vote> votes, Instant now) {
-        var denial = Vote.denial(votes);
+    static ApprovalDecision of(Request request, List<Vote> votes, Instant now) {
+        var denial = Vote.findDenial(votes);
         if (denial.isPresent()) {
             return new Denied(denial.get());
         }
         var digest = request.plan().digest();
         var yes = Vote.approvals(votes).stream()
-                .filter(vote -> Eligibility.isSound(request, digest, vote))
+                .filter(vote -> ApprovalEligibility.isValidStoredVote(request, digest, vote))
                 .toList();
         var people = yes.stream().map(Vote::person).collect(Collectors.toSet()).size();
         var missing = request.rule().approvals() - people;
@@ -52,7 +53,7 @@ public sealed interface Ruling {
     }
 
     /// The reason on record: the asker's, or the first that an approver gave.
-    static Optional<String> reason(Request request, List<? extends Vote> votes) {
+    static Optional<String> findReason(Request request, List<? extends Vote> votes) {
         return request.plan()
                 .ask()
                 .reason()
@@ -65,11 +66,11 @@ public sealed interface Ruling {
 
     /// Whether the rule wants a reason that neither the request nor any of these votes gave.
     static boolean lacksReason(Request request, List<? extends Vote> votes) {
-        return request.rule().reason() && reason(request, votes).isEmpty();
+        return request.rule().reason() && findReason(request, votes).isEmpty();
     }
 
     /// Returns the full command for the next approver: `approve 7f3a91c2 on prod-eu because ...`.
-    static String approval(Request request, List<? extends Vote> votes) {
+    static String approveCommand(Request request, List<? extends Vote> votes) {
         var plan = request.plan();
         return "approve " + plan.digest().brief()
                 + (request.rule().typeClusterName() ? " on " + plan.ask().cluster() : "")

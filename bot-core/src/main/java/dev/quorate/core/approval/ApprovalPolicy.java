@@ -15,16 +15,16 @@ import java.util.stream.Collectors;
 /// The rules by risk. Every risk that changes something has one; reading is free.
 ///
 /// - `clusters`: the clusters whose rules differ from these
-public record Policy(Map<Risk, Rule> rules, Map<ClusterName, Policy> clusters) {
+public record ApprovalPolicy(Map<Risk, Rule> rules, Map<ClusterName, ApprovalPolicy> clusters) {
     /// The risks that have a rule, mildest first.
     public static final List<Risk> RISKS = List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER);
 
     /// The same rules for all clusters.
-    public Policy(Map<Risk, Rule> rules) {
+    public ApprovalPolicy(Map<Risk, Rule> rules) {
         this(rules, Map.of());
     }
 
-    public Policy {
+    public ApprovalPolicy {
         rules = new EnumMap<>(rules);
         clusters = Map.copyOf(clusters);
         for (var risk : Risk.values()) {
@@ -35,32 +35,32 @@ public record Policy(Map<Risk, Rule> rules, Map<ClusterName, Policy> clusters) {
     }
 
     /// Returns the default rules.
-    public static Policy standard() {
+    public static ApprovalPolicy defaults() {
         var oncall = Set.of("etcd-oncall");
         var quarter = Duration.ofMinutes(15);
-        return new Policy(Map.of(
+        return new ApprovalPolicy(Map.of(
                 Risk.CHANGING, new Rule(1, oncall, quarter, false, false),
                 Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false),
                 Risk.DISASTER, new Rule(2, oncall, quarter, true, true)));
     }
 
     /// Returns the rules that apply in this cluster.
-    public Policy in(ClusterName cluster) {
-        return clusters.getOrDefault(cluster, new Policy(rules));
+    public ApprovalPolicy forCluster(ClusterName cluster) {
+        return clusters.getOrDefault(cluster, new ApprovalPolicy(rules));
     }
 
     /// Returns the rule that applies to this plan.
-    public Rule rule(Plan plan) {
-        return in(plan.ask().cluster()).rule(plan.risk());
+    public Rule ruleFor(Plan plan) {
+        return forCluster(plan.ask().cluster()).ruleFor(plan.risk());
     }
 
     /// Groups these clusters by the rules that apply in them, keeping their order.
-    public SequencedMap<Policy, List<ClusterName>> among(List<ClusterName> names) {
-        return names.stream().collect(Collectors.groupingBy(this::in, LinkedHashMap::new, Collectors.toList()));
+    public SequencedMap<ApprovalPolicy, List<ClusterName>> groupByRules(List<ClusterName> names) {
+        return names.stream().collect(Collectors.groupingBy(this::forCluster, LinkedHashMap::new, Collectors.toList()));
     }
 
     /// Returns the rule for a risk. A read-only plan gets the mildest rule: no rule lets one person act alone.
-    public Rule rule(Risk risk) {
+    public Rule ruleFor(Risk risk) {
         var rule = rules.get(risk == Risk.READ_ONLY ? Risk.CHANGING : risk);
         if (rule == null) {
             throw new IllegalStateException("no rule for " + risk.word());

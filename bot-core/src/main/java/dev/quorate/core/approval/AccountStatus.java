@@ -8,12 +8,12 @@ import java.util.Optional;
 /// - `person`: its owner; empty if it has none
 /// - `doubt`: why its chat does not vouch for it
 /// - `unread`: why the account cannot read the whole plan, as the end of a sentence
-public record Standing(Optional<Person> person, Optional<Refusal> doubt, Optional<String> unread) {
+public record AccountStatus(Optional<Person> person, Optional<Refusal> doubt, Optional<String> unread) {
     /// The standing of an account that was not looked up.
-    public static final Standing NOBODY = new Standing(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final AccountStatus NOBODY = new AccountStatus(Optional.empty(), Optional.empty(), Optional.empty());
 
     /// Returns the standing of a person against whom there is no objection.
-    public static Standing of(Person person) {
-        return new Standing(Optional.of(person), Optional.empty(), Optional.empty());
+    public static AccountStatus of(Person person) {
+        return new AccountStatus(Optional.of(person), Optional.empty(), Optional.empty());
     }
 }

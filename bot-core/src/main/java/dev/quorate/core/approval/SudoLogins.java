@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 
 /// The login behind an account that was reached with `sudo` or `su`: `unix:bob, logged in as alice`. One login is one
 /// person, so it never stands behind two people of one plan.
-public final class Logins {
+public final class SudoLogins {
     /// Separates an account from the login behind it.
     public static final String BEHIND = ", logged in as ";
 
-    private Logins() {}
+    private SudoLogins() {}
 
     /// Returns `unix:alice` for `unix:bob, logged in as alice`, and any other account as it is. What root says for
     /// others is exempt, because `allow-as` exists to allow that.
-    private static String behind(String account) {
+    private static String loginBehind(String account) {
         var at = account.indexOf(BEHIND);
         return at < 0 || account.contains(Vote.SAID_BY)
                 ? account
@@ -22,7 +22,7 @@ public final class Logins {
     }
 
     /// Returns `unix:bob` for `unix:bob, logged in as alice`.
-    static String without(String account) {
+    static String stripLogin(String account) {
         var at = account.indexOf(BEHIND);
         return at < 0 ? account : account.substring(0, at);
     }
@@ -30,12 +30,12 @@ public final class Logins {
     /// Returns why `person` cannot consent from this account, if its login has spoken as somebody else for this plan.
     ///
     /// - `others`: people, each with the account that they spoke from
-    static Optional<String> shared(
+    static Optional<String> findSharedLogin(
             Request request, Stream<Map.Entry<String, String>> others, String person, String account) {
-        var login = behind(account);
+        var login = loginBehind(account);
         return Stream.concat(request.origin().accounts().stream().map(one -> Map.entry(request.asker(), one)), others)
                 .filter(other -> !other.getKey().equals(person)
-                        && behind(other.getValue()).equals(login))
+                        && loginBehind(other.getValue()).equals(login))
                 .findFirst()
                 .map(other -> "The login " + login + " has already spoken as " + other.getKey()
                         + " for this plan. One login is one person.");

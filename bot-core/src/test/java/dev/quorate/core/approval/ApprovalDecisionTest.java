@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Two people means two people: alice asks, bob and carol are on call, dave is not.
-class RulingTest {
+class ApprovalDecisionTest {
     static final Instant POSTED = Scene.AT.plusSeconds(2);
     static final Instant SOON = POSTED.plusSeconds(60);
     static final Person ALICE = new Person("alice", Set.of("etcd-oncall"));
@@ -56,9 +56,9 @@ class RulingTest {
     }
 
     /// Rules on a vote when both people are in good standing, so only the vote itself can be at fault.
-    static Ruling with(Request request, List<Vote> counted, Vote vote, Person person, Instant now) {
-        var facts = new Facts(Standing.of(ALICE), Map.of(vote.account(), Standing.of(person)));
-        return Ruling.with(request, counted, vote, facts, now);
+    static ApprovalDecision with(Request request, List<Vote> counted, Vote vote, Person person, Instant now) {
+        var facts = new ConsentFacts(AccountStatus.of(ALICE), Map.of(vote.account(), AccountStatus.of(person)));
+        return ApprovalDecision.withVote(request, counted, vote, facts, now);
     }
 
     private static String objection(Request request, Vote vote, Person person) {
@@ -66,7 +66,7 @@ class RulingTest {
     }
 
     private static String objection(Request request, List<Vote> counted, Vote vote, Person person, Instant now) {
-        return with(request, counted, vote, person, now) instanceof Ruling.NotCounted(var refusal)
+        return with(request, counted, vote, person, now) instanceof ApprovalDecision.NotCounted(var refusal)
                 ? refusal.text()
                 : "counted";
     }
@@ -75,7 +75,7 @@ class RulingTest {
     void one_colleague_who_is_on_call_is_enough() {
         var request = one();
         assertThat(with(request, List.of(), yes(request, BOB), BOB, SOON))
-                .isInstanceOfSatisfying(Ruling.Permitted.class, permitted -> {
+                .isInstanceOfSatisfying(ApprovalDecision.Permitted.class, permitted -> {
                     assertThat(permitted.permit().digest())
                             .isEqualTo(request.plan().digest());
                     assertThat(permitted.permit())
@@ -124,19 +124,20 @@ class RulingTest {
         var request = one();
         var last = request.expires().minusNanos(1);
         assertThat(with(request, List.of(), yes(request, BOB, "unix:bob", last), BOB, last))
-                .isInstanceOf(Ruling.Permitted.class);
+                .isInstanceOf(ApprovalDecision.Permitted.class);
         assertThat(objection(
                         request, List.of(), yes(request, BOB, "unix:bob", request.expires()), BOB, request.expires()))
                 .contains("expired at 02:26:42 UTC.", "Ask for a new plan.");
-        assertThat(Ruling.of(request, List.of(), request.expires())).isEqualTo(new Ruling.Expired(request.expires()));
+        assertThat(ApprovalDecision.of(request, List.of(), request.expires()))
+                .isEqualTo(new ApprovalDecision.Expired(request.expires()));
     }
 
     @Test
     void a_permit_once_given_does_not_expire_while_its_plan_runs() {
         var request = one();
-        assertThat(Ruling.of(
+        assertThat(ApprovalDecision.of(
                         request, List.of(yes(request, BOB)), request.expires().plusSeconds(3600)))
-                .isInstanceOf(Ruling.Permitted.class);
+                .isInstanceOf(ApprovalDecision.Permitted.class);
     }
 
     @Test
@@ -166,7 +167,7 @@ class RulingTest {
         assertThat(objection(request, List.of(first), second, CAROL, SOON)).isEqualTo("counted");
         assertThat(objection(request, List.of(first), yes(request, CAROL), CAROL, SOON))
                 .contains("Say `approve " + brief + " on prod-eu`, if");
-        assertThat(Ruling.approval(request(Plans.replace(), 1, true, false), List.of()))
+        assertThat(ApprovalDecision.approveCommand(request(Plans.replace(), 1, true, false), List.of()))
                 .isEqualTo("approve " + Plans.replace().digest().brief());
     }
 
@@ -180,7 +181,7 @@ class RulingTest {
         var request = request(Plans.replace(Plans.ask("alice", Optional.of(blank))), 1, true, false);
         var vote = new Vote.Yes("bob", "unix:bob", request.plan().digest(), SOON, Optional.of(blank), Optional.empty());
         assertThat(objection(request, vote, BOB)).contains("needs a reason on record");
-        assertThat(Ruling.of(request, List.of(vote), SOON)).isEqualTo(new Ruling.Waiting(1));
+        assertThat(ApprovalDecision.of(request, List.of(vote), SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
         assertThat(objection(one(), no(one(), BOB, blank), BOB)).contains("A denial needs a reason.");
     }
 
@@ -207,9 +208,9 @@ class RulingTest {
         var request = one();
         for (var person : List.of(ALICE, BOB)) {
             var denial = no(request, person, "not now");
-            assertThat(with(request, List.of(), denial, person, SOON)).isEqualTo(new Ruling.Denied(denial));
+            assertThat(with(request, List.of(), denial, person, SOON)).isEqualTo(new ApprovalDecision.Denied(denial));
             assertThat(with(request, List.of(denial), yes(request, CAROL), CAROL, SOON))
-                    .isEqualTo(new Ruling.Denied(denial));
+                    .isEqualTo(new ApprovalDecision.Denied(denial));
         }
     }
 
@@ -217,51 +218,54 @@ class RulingTest {
     void who_approved_may_still_deny_while_others_are_waited_for() {
         var request = request(Plans.replace(), 2, false, false);
         var denial = no(request, BOB, "I looked again");
-        assertThat(with(request, List.of(yes(request, BOB)), denial, BOB, SOON)).isEqualTo(new Ruling.Denied(denial));
+        assertThat(with(request, List.of(yes(request, BOB)), denial, BOB, SOON))
+                .isEqualTo(new ApprovalDecision.Denied(denial));
     }
 
     @Test
     void where_two_are_needed_one_is_not_enough_and_two_people_are() {
         var request = request(Plans.replace(), 2, false, false);
-        assertThat(with(request, List.of(), yes(request, BOB), BOB, SOON)).isEqualTo(new Ruling.Waiting(1));
+        assertThat(with(request, List.of(), yes(request, BOB), BOB, SOON)).isEqualTo(new ApprovalDecision.Waiting(1));
         assertThat(with(request, List.of(yes(request, BOB)), yes(request, CAROL), CAROL, SOON))
-                .isInstanceOf(Ruling.Permitted.class);
-        assertThat(Ruling.of(request, List.of(yes(request, BOB), yes(request, BOB, "slack:U2", SOON)), SOON))
+                .isInstanceOf(ApprovalDecision.Permitted.class);
+        assertThat(ApprovalDecision.of(request, List.of(yes(request, BOB), yes(request, BOB, "slack:U2", SOON)), SOON))
                 .as("one person twice in the record")
-                .isEqualTo(new Ruling.Waiting(1));
+                .isEqualTo(new ApprovalDecision.Waiting(1));
     }
 
     @Test
     void votes_forged_into_the_record_do_not_become_a_permit() {
         var request = one();
         var named = request(Plans.replace(), 1, false, true);
-        assertThat(Ruling.of(request, List.of(yes(request, ALICE)), SOON))
+        assertThat(ApprovalDecision.of(request, List.of(yes(request, ALICE)), SOON))
                 .as("the asker's own")
-                .isEqualTo(new Ruling.Waiting(1));
-        assertThat(Ruling.of(request, List.of(yes(request, BOB, "unix:bob", request.expires())), SOON))
+                .isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(request, List.of(yes(request, BOB, "unix:bob", request.expires())), SOON))
                 .as("one from after the expiry")
-                .isEqualTo(new Ruling.Waiting(1));
-        assertThat(Ruling.of(request, List.of(yes(request(unreasoned(), 1, false, false), BOB)), SOON))
+                .isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(request, List.of(yes(request(unreasoned(), 1, false, false), BOB)), SOON))
                 .as("one for another plan")
-                .isEqualTo(new Ruling.Waiting(1));
-        assertThat(Ruling.of(named, List.of(yes(named, BOB)), SOON))
+                .isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(named, List.of(yes(named, BOB)), SOON))
                 .as("one that does not name the cluster where that is the rule")
-                .isEqualTo(new Ruling.Waiting(1));
-        assertThat(Ruling.of(named, List.of(named(named, "prod-us")), SOON)).isEqualTo(new Ruling.Waiting(1));
-        assertThat(Ruling.of(named, List.of(named(named, "prod-eu")), SOON)).isInstanceOf(Ruling.Permitted.class);
+                .isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(named, List.of(named(named, "prod-us")), SOON))
+                .isEqualTo(new ApprovalDecision.Waiting(1));
+        assertThat(ApprovalDecision.of(named, List.of(named(named, "prod-eu")), SOON))
+                .isInstanceOf(ApprovalDecision.Permitted.class);
     }
 
     @Test
     void a_policy_without_a_rule_for_a_risk_is_no_policy_and_reading_is_held_to_the_mildest() {
         var rule = new Rule(1, Set.of("a"), Duration.ofMinutes(1), false, false);
-        assertThatThrownBy(() -> new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule)))
+        assertThatThrownBy(() -> new ApprovalPolicy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule)))
                 .hasMessageContaining("no rule for disaster");
         var rules = new EnumMap<Risk, Rule>(Risk.class);
         var mild = new Rule(1, Set.of("b"), Duration.ofMinutes(1), false, false);
         rules.put(Risk.CHANGING, mild);
         rules.put(Risk.DESTRUCTIVE, rule);
         rules.put(Risk.DISASTER, rule);
-        assertThat(new Policy(rules).rule(Risk.READ_ONLY)).isEqualTo(mild);
+        assertThat(new ApprovalPolicy(rules).ruleFor(Risk.READ_ONLY)).isEqualTo(mild);
     }
 
     @Test

@@ -10,29 +10,30 @@ import java.util.TreeMap;
 ///
 /// - `people`: their names, each with the account that they used; empty for an asker with no known account
 /// - `onward`: whether the run may continue without another command; false while it is paused
-public record Support(SortedMap<String, String> people, boolean onward) {
-    public Support {
+public record PlanSupporters(SortedMap<String, String> people, boolean onward) {
+    public PlanSupporters {
         people = Collections.unmodifiableSortedMap(new TreeMap<>(people));
     }
 
-    public static Support of(Request request) {
+    public static PlanSupporters of(Request request) {
         var accounts = request.origin().accounts();
-        return new Support(new TreeMap<>(Map.of(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst())), true);
+        return new PlanSupporters(
+                new TreeMap<>(Map.of(request.asker(), accounts.isEmpty() ? "" : accounts.getFirst())), true);
     }
 
-    public Support with(String person, String account) {
+    public PlanSupporters withPerson(String person, String account) {
         var more = new TreeMap<>(people);
         more.put(person, account);
-        return new Support(more, onward);
+        return new PlanSupporters(more, onward);
     }
 
-    public Support without(String person) {
+    public PlanSupporters withoutPerson(String person) {
         var less = new TreeMap<>(people);
         less.remove(person);
-        return new Support(less, onward);
+        return new PlanSupporters(less, onward);
     }
 
-    public Support onward(boolean now) {
-        return new Support(people, now);
+    public PlanSupporters withOnward(boolean now) {
+        return new PlanSupporters(people, now);
     }
 }
