@@ -1,11 +1,11 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.backup.SnapshotNote;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,8 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and describes
-/// it in plain text, so that a new bot can choose without fetching all.
+/// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and
+/// describes it in plain text, so that a new bot can choose without fetching all.
 public final class EncryptedPlace implements SecondPlace {
     static final String ENDING = ".age";
 
@@ -96,7 +96,7 @@ public final class EncryptedPlace implements SecondPlace {
     }
 
     private static void writeNote(Snapshot snapshot, Shelf.Visit visit) throws IOException {
-        var note = SnapshotNote.forCopy(snapshot).bytes();
+        var note = SnapshotMetadata.forCopy(snapshot).toBytes();
         try (var upload = visit.write(snapshot.fileName() + NOTE)) {
             upload.add(note, 0, note.length);
             upload.commit();
@@ -160,7 +160,7 @@ public final class EncryptedPlace implements SecondPlace {
             return known;
         }
         try (var text = visit.read(note.name())) {
-            var read = SnapshotNote.parse(text.readNBytes(LONGEST_NOTE)).snapshot(name, Provenance.Maker.FETCH);
+            var read = SnapshotMetadata.parse(text.readNBytes(LONGEST_NOTE)).toSnapshot(name, Provenance.Maker.FETCH);
             notes.put(note, read);
             return read;
         } catch (NoSuchFileException _) {

@@ -2,9 +2,9 @@ package dev.quorate.backup;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.backup.Causes;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.snapshot.IoErrorText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -65,7 +65,7 @@ public final class S3Credentials {
         } catch (IOException e) {
             var again = clock.elapsed().plus(AFTER_FAILURE);
             var old = known.filter(one -> again.compareTo(one.endsAt()) < 0).orElseThrow(() -> e);
-            LOG.warn("the key for S3 expires soon, and was not renewed: {}", Causes.clause(e));
+            LOG.warn("the key for S3 expires soon, and was not renewed: {}", IoErrorText.describe(e));
             cached = Optional.of(new Cached(old.key(), again, old.endsAt()));
             return old.key();
         }
@@ -88,7 +88,7 @@ public final class S3Credentials {
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            throw new IOException("I got no credentials from " + source.name() + ": " + Causes.clause(e), e);
+            throw new IOException("I got no credentials from " + source.name() + ": " + IoErrorText.describe(e), e);
         }
     }
 

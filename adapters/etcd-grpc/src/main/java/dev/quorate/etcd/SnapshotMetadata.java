@@ -1,8 +1,8 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.backup.SnapshotNote;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ final class SnapshotMetadata {
     static void write(Snapshot snapshot, Optional<String> endpoint) throws IOException {
         replace(
                 beside(Path.of(snapshot.path())),
-                SnapshotNote.of(snapshot, endpoint).bytes());
+                SnapshotMetadata.of(snapshot, endpoint).toBytes());
     }
 
     /// Replaces the metadata of a snapshot, and keeps its endpoint.
@@ -60,13 +60,13 @@ final class SnapshotMetadata {
             return Optional.empty();
         }
         try {
-            return load(snapshot).snapshot(snapshot.toString(), Provenance.Maker.PLAN);
+            return load(snapshot).toSnapshot(snapshot.toString(), Provenance.Maker.PLAN);
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
-    private static SnapshotNote load(Path snapshot) throws IOException {
-        return SnapshotNote.parse(Files.readAllBytes(beside(snapshot)));
+    private static SnapshotMetadata load(Path snapshot) throws IOException {
+        return SnapshotMetadata.parse(Files.readAllBytes(beside(snapshot)));
     }
 }

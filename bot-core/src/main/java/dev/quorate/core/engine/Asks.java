@@ -5,7 +5,6 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
@@ -26,6 +25,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record Asks(
         Ledger recorder,
         Notifier notifier,
         EndpointChooser endpointChooser,
-        Supplier<SnapshotSupply> snapshots,
+        Supplier<SnapshotProvider> snapshots,
         People people,
         ApprovalPolicy policy,
         Store store,
@@ -66,13 +66,13 @@ record Asks(
             return;
         }
         var supplied = obtainSnapshot(incoming, wanted, queue.name(), person.isPresent());
-        if (supplied instanceof SnapshotSupply.Failed(var refusal)) {
+        if (supplied instanceof SnapshotProvider.Failed(var refusal)) {
             notifier.refuseInRoom(incoming, refusal);
             return;
         }
         var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue);
         var denials = new EarlierDenials(recorder, clock);
-        switch (supplied.on(attempt.planned())) {
+        switch (supplied.applyTo(attempt.planned())) {
             case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
@@ -81,11 +81,11 @@ record Asks(
 
     /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
     /// nothing. A script takes the first answer for the last, so it is told no progress.
-    private SnapshotSupply.Result obtainSnapshot(
+    private SnapshotProvider.Result obtainSnapshot(
             Incoming incoming, ParsedCommand.Wanted wanted, ClusterName cluster, boolean isKnown)
             throws InterruptedException {
         if (!(wanted.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
-            return new SnapshotSupply.Ready(List.of());
+            return new SnapshotProvider.Ready(List.of());
         }
         return snapshots.get().obtain(cluster, word, text -> {
             if (!notifier.isLive(incoming.place())) {
@@ -140,7 +140,7 @@ record Asks(
             }
         }
         var withPast = new FurthestSeen(store.sightings(), recorder.lineages())
-                .in(seen.with(snapshots.get().state(queue.name())), queue.inventory());
+                .in(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
         return planner.plan(wanted, asker, seen, withPast);
     }
 

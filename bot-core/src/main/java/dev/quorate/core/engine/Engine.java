@@ -1,7 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.backup.Keeper;
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
@@ -24,6 +22,8 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.watch.IncidentRecorder;
 import dev.quorate.core.watch.Notebook;
 import dev.quorate.core.watch.Paging;
@@ -75,7 +75,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// True while the messages left over from before the start are being answered in order.
     private final AtomicBoolean catchingUp = new AtomicBoolean();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile SnapshotSupply snapshots = SnapshotSupply.NONE;
+    private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
     public Engine(Parts parts) {
         this(parts, WatchSettings.OFF);
@@ -111,7 +111,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
         UnaryOperator<ClusterState> remembering = seen -> {
             var inventory = rooms.queue(seen.name()).orElseThrow().inventory();
-            return OpenRuns.in(context.revisions().in(seen.with(snapshots.state(seen.name())), inventory), recorder);
+            return OpenRuns.in(
+                    context.revisions().in(seen.with(snapshots.scheduleState(seen.name())), inventory), recorder);
         };
         var notebook = new Notebook(store.outbox());
         var quiets = new Quiets(notebook, clock);
@@ -123,7 +124,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
         var environment = new Surroundings(
                 remembering,
-                name -> snapshots.state(name),
+                name -> snapshots.scheduleState(name),
                 name -> OpenRuns.of(name, recorder),
                 name -> rooms.queue(name).orElseThrow().plannedEffects(),
                 planning::of,
@@ -297,16 +298,16 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.
-    public Keeper keepSnapshots(Function<Keeper.Context, Keeper> making) {
-        var keeper = making.apply(new Keeper.Context(
+    public SnapshotScheduler keepSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> making) {
+        var snapshotScheduler = making.apply(new SnapshotScheduler.Context(
                 recorder::open,
                 cluster -> recorder.lineages()
                         .of(rooms.queue(cluster).orElseThrow().inventory()),
                 watching::speaksOf,
                 (cluster, text) -> rooms.queue(cluster)
                         .ifPresent(queue -> announce(queue.inventory().rooms(), text))));
-        snapshots = keeper;
-        return keeper;
+        snapshots = snapshotScheduler;
+        return snapshotScheduler;
     }
 
     /// Posts the text to every configured room.

@@ -12,12 +12,12 @@ import dev.quorate.backup.ProgramDrill;
 import dev.quorate.backup.S3Bucket;
 import dev.quorate.backup.S3Credentials;
 import dev.quorate.backup.Shelf;
-import dev.quorate.core.backup.Backups;
-import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
 import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.SnapshotSettings;
 import dev.quorate.etcd.SnapshotDirectory;
@@ -33,8 +33,8 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
     }
 
-    public Backups backups(SnapshotReader etcd) throws IOException {
-        return new Backups(
+    public SnapshotPorts backups(SnapshotReader etcd) throws IOException {
+        return new SnapshotPorts(
                 cluster.inventory().name(),
                 cluster.snapshots().map(SnapshotSettings::schedule),
                 new SnapshotSource(etcd, cluster.inventory().endpoints()),

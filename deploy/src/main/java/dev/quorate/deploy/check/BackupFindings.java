@@ -3,13 +3,13 @@ package dev.quorate.deploy.check;
 import dev.quorate.backup.BucketShelf;
 import dev.quorate.backup.EncryptedPlace;
 import dev.quorate.backup.EtcdPrograms;
-import dev.quorate.core.backup.Causes;
-import dev.quorate.core.backup.Schedule;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.port.Brake;
+import dev.quorate.core.snapshot.IoErrorText;
+import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.backup.BackupWiring;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,15 +31,15 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
                 findings.add(tried(place.get()));
             }
         } catch (IOException e) {
-            findings.add(CheckLine.fail(about(Causes.clause(e)), "correct `key-file` under `copy-to`"));
+            findings.add(CheckLine.fail(about(IoErrorText.describe(e)), "correct `key-file` under `copy-to`"));
         }
         return findings;
     }
 
-    private static String words(Schedule schedule) {
-        var reach = schedule.keep().reach(schedule.every());
+    private static String words(SnapshotSchedule schedule) {
+        var reach = schedule.keep().maxAge(schedule.every());
         return "one every " + Amounts.inWords(schedule.every()) + "; I keep "
-                + schedule.keep().words() + ", reaching back up to "
+                + schedule.keep().describe() + ", reaching back up to "
                 + Amounts.inWords(reach.toDays() < 7 ? reach : Duration.ofDays(reach.toDays()));
     }
 
@@ -75,7 +75,7 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
                     .orElseGet(() -> CheckLine.ok(works));
         } catch (IOException e) {
             return CheckLine.fail(
-                    about(place.name() + " does not work: " + Causes.clause(e)),
+                    about(place.name() + " does not work: " + IoErrorText.describe(e)),
                     e instanceof Blocked blocked ? blocked.instead() : "repair it, or correct `copy-to`");
         }
     }

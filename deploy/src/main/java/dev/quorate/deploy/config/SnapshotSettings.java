@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.backup.AwsEnvironment;
-import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// `snapshots` of one cluster.
 ///
 /// - `programs`: the folders in which a restore test finds etcd; empty for the PATH
-public record SnapshotSettings(Schedule schedule, List<Path> programs, Optional<CopyTo> copyTo) {
+public record SnapshotSettings(SnapshotSchedule schedule, List<Path> programs, Optional<CopyTo> copyTo) {
 
     public SnapshotSettings {
         programs = List.copyOf(programs);

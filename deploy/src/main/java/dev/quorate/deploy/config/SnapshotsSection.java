@@ -2,8 +2,8 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.backup.AgeKeys;
 import dev.quorate.backup.AwsEnvironment;
-import dev.quorate.core.backup.KeepPolicy;
-import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotSchedule;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
@@ -38,26 +38,26 @@ final class SnapshotsSection {
 
     static SnapshotSettings read(YamlField field) {
         var section = field.section(KEYS);
-        var keep = section.read("keep", SnapshotsSection::keep, KeepPolicy.last(USUALLY_KEPT));
+        var keep = section.read("keep", SnapshotsSection::keep, RetentionPolicy.keepLast(USUALLY_KEPT));
         var programs = section.read("drill-with", SnapshotsSection::folders, List.<Path>of());
         var copyTo = section.read("copy-to", at -> Optional.of(copyTo(at)), Optional.<SnapshotSettings.CopyTo>empty());
         var every =
                 section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m, 6h or 1d, from 5s to 7d");
-        return new SnapshotSettings(new Schedule(every, keep), programs, copyTo);
+        return new SnapshotSettings(new SnapshotSchedule(every, keep), programs, copyTo);
     }
 
-    private static KeepPolicy keep(YamlField field) {
+    private static RetentionPolicy keep(YamlField field) {
         if (!field.isSection()) {
-            return KeepPolicy.last(field.number(1, MOST_KEPT));
+            return RetentionPolicy.keepLast(field.number(1, MOST_KEPT));
         }
         var section = field.section(TIERS);
         var counts = TIERS.stream()
                 .mapToInt(tier ->
                         section.find(tier).map(at -> at.number(0, MOST_KEPT)).orElse(0))
                 .toArray();
-        var keep = new KeepPolicy(counts[0], counts[1], counts[2], counts[3], counts[4], counts[5]);
-        if (keep.most() < 1 || keep.most() > MOST_KEPT) {
-            throw section.lacks("the tiers add up to " + keep.most() + "; keep 1 to " + MOST_KEPT
+        var keep = new RetentionPolicy(counts[0], counts[1], counts[2], counts[3], counts[4], counts[5]);
+        if (keep.maxSnapshots() < 1 || keep.maxSnapshots() > MOST_KEPT) {
+            throw section.lacks("the tiers add up to " + keep.maxSnapshots() + "; keep 1 to " + MOST_KEPT
                     + " snapshots, as in {hourly: 24, daily: 7, weekly: 4}");
         }
         return keep;

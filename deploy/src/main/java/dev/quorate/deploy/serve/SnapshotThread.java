@@ -1,11 +1,11 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.backup.ProgramDrill;
-import dev.quorate.core.backup.Backups;
-import dev.quorate.core.backup.Keeper;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class SnapshotThread implements AutoCloseable {
     private static final Duration TO_END = Duration.ofSeconds(5);
 
     private final List<BackupWiring> wirings;
-    private final Keeper keeper;
+    private final SnapshotScheduler snapshotScheduler;
     private final Clock clock;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("snapshots").factory());
@@ -39,7 +39,7 @@ final class SnapshotThread implements AutoCloseable {
         wirings = configuration.clusters().stream()
                 .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))
                 .toList();
-        var backups = new ArrayList<Backups>();
+        var backups = new ArrayList<SnapshotPorts>();
         try {
             for (var at = 0; at < clusters.size(); at++) {
                 backups.add(wirings.get(at).backups(clusters.get(at).etcd()));
@@ -47,8 +47,8 @@ final class SnapshotThread implements AutoCloseable {
         } catch (IOException e) {
             throw new CannotStart(String.valueOf(e.getMessage()), e);
         }
-        keeper = engine.keepSnapshots(context ->
-                new Keeper(backups, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
+        snapshotScheduler = engine.keepSnapshots(context -> new SnapshotScheduler(
+                backups, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
     }
 
     void start() {
@@ -59,7 +59,7 @@ final class SnapshotThread implements AutoCloseable {
         wirings.forEach(SnapshotThread::sweep);
         try {
             while (!threads.isShutdown()) {
-                keeper.tick();
+                snapshotScheduler.tick();
                 clock.pause(TICK);
             }
         } catch (RejectedExecutionException e) {

@@ -2,8 +2,8 @@ package dev.quorate.deploy.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.backup.KeepPolicy;
-import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotSchedule;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ final class SnapshotsSectionTest {
                         .getFirst()
                         .snapshots()
                         .map(SnapshotSettings::schedule))
-                .contains(new Schedule(Duration.ofHours(6), 4));
+                .contains(new SnapshotSchedule(Duration.ofHours(6), 4));
     }
 
     @Test
@@ -41,7 +41,7 @@ final class SnapshotsSectionTest {
                         .getFirst()
                         .snapshots()
                         .map(SnapshotSettings::schedule))
-                .contains(new Schedule(Duration.ofMinutes(90), new KeepPolicy(0, 24, 7, 4, 0, 0)));
+                .contains(new SnapshotSchedule(Duration.ofMinutes(90), new RetentionPolicy(0, 24, 7, 4, 0, 0)));
     }
 
     @ParameterizedTest

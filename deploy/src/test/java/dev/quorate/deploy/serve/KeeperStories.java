@@ -7,11 +7,6 @@ import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.backup.FolderShelf;
 import dev.quorate.backup.ProgramDrill;
 import dev.quorate.contract.OneEtcd;
-import dev.quorate.core.backup.Backups;
-import dev.quorate.core.backup.Keeper;
-import dev.quorate.core.backup.Schedule;
-import dev.quorate.core.backup.SnapshotSource;
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Snapshot;
@@ -20,6 +15,11 @@ import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SnapshotFolder;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import dev.quorate.core.snapshot.SnapshotSchedule;
+import dev.quorate.core.snapshot.SnapshotScheduler;
+import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.core.testing.Await;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
@@ -58,7 +58,7 @@ abstract class KeeperStories {
     OneEtcd etcd;
     EtcdByGeneration port;
     SnapshotDirectory folder;
-    Keeper keeper;
+    SnapshotScheduler snapshotScheduler;
     Runnable round;
 
     @BeforeEach
@@ -87,19 +87,20 @@ abstract class KeeperStories {
     private void bot(String store) {
         folder = new SnapshotDirectory(home.resolve(store));
         port = new EtcdByGeneration(new EtcdAccess(Optional.empty(), Optional.empty(), folder.path()), clock);
-        keeper = new Keeper(
-                List.of(new Backups(
+        snapshotScheduler = new SnapshotScheduler(
+                List.of(new SnapshotPorts(
                         PROD,
-                        Optional.of(new Schedule(Duration.ofHours(6), 2)),
+                        Optional.of(new SnapshotSchedule(Duration.ofHours(6), 2)),
                         new SnapshotSource(port, List.of(etcd.url())),
                         withDisk(folder),
                         new ProgramDrill(home.resolve("drills"), new EtcdPrograms(programs), clock),
                         Optional.of(new EncryptedPlace(new FolderShelf(home.resolve("second"), "prod"), keys)))),
-                new Keeper.Context(() -> open, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text)),
+                new SnapshotScheduler.Context(
+                        () -> open, _ -> Lineage.UNKNOWN, _ -> false, (_, text) -> room.add(text)),
                 () -> leads,
                 clock,
                 Runnable::run);
-        round = keeper::tick;
+        round = snapshotScheduler::tick;
     }
 
     private SnapshotFolder withDisk(SnapshotFolder real) {
@@ -132,11 +133,12 @@ abstract class KeeperStories {
         return room.stream().map(text -> text.lines().findFirst().orElseThrow()).toList();
     }
 
-    SnapshotSupply.Result obtain(String word) throws InterruptedException {
-        return keeper.obtain(PROD, word, _ -> {});
+    SnapshotProvider.Result obtain(String word) throws InterruptedException {
+        return snapshotScheduler.obtain(PROD, word, _ -> {});
     }
 
     SnapshotCatalog catalog() {
-        return new SnapshotCatalog(folder.snapshots(), keeper.state(PROD).offSite(), Lineage.UNKNOWN, clock.now());
+        return new SnapshotCatalog(
+                folder.snapshots(), snapshotScheduler.scheduleState(PROD).offSite(), Lineage.UNKNOWN, clock.now());
     }
 }

@@ -2,8 +2,8 @@ package dev.quorate.deploy.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class OffSiteCopiesTest extends KeeperStories {
                         lost -> assertThat(lost).startsWith("1 copy of snapshots of prod went missing"));
         restart("empty");
         for (var one : saved) {
-            assertThat(obtain(one.fileName())).isInstanceOf(SnapshotSupply.Ready.class);
+            assertThat(obtain(one.fileName())).isInstanceOf(SnapshotProvider.Ready.class);
         }
         assertThat(port.snapshots()).hasSize(2).allMatch(port::isIntact);
     }
@@ -98,7 +98,7 @@ final class OffSiteCopiesTest extends KeeperStories {
         }
 
         restart("empty");
-        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(newest().fileName()).isEqualTo(latest);
         restart("store");
         periods(2);

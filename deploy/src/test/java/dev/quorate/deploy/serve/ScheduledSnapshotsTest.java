@@ -6,7 +6,6 @@ import dev.quorate.contract.OneEtcd;
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterId;
@@ -31,6 +30,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,10 +134,10 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                                 List.of(port.look(etcd.url(), Await.DEADLINE)),
                                 List.of(),
                                 port.snapshots())
-                        .with(keeper.state(PROD))))
+                        .with(snapshotScheduler.scheduleState(PROD))))
                 .anyMatch(finding -> finding.code().id().equals("snapshot-damaged"));
 
-        assertThat(obtain(spoiled.fileName())).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain(spoiled.fileName())).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(port.isIntact(spoiled)).isTrue();
         after(Duration.ofMinutes(1));
 
@@ -223,12 +223,12 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         var names = folder.snapshots().stream().map(Snapshot::fileName).toList();
 
         restart("empty");
-        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(port.snapshots()).extracting(Snapshot::fileName).containsExactly(furthest);
 
-        assertThat(obtain(names.get(1))).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain(names.get(1))).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(port.snapshots()).hasSize(2).allMatch(port::isIntact);
-        assertThat(((SnapshotSupply.Failed) obtain("../store/" + furthest))
+        assertThat(((SnapshotProvider.Failed) obtain("../store/" + furthest))
                         .refusal()
                         .instead())
                 .contains(furthest);
@@ -241,7 +241,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         periods(3);
 
         assertThat(catalog().best().map(Snapshot::fileName)).contains(before);
-        assertThat(obtain(before)).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain(before)).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(folder.snapshots().getLast().provenance().held()).contains("the number of keys fell from 20 to 1");
         assertThat(room).hasSize(1);
     }
@@ -251,7 +251,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         round.run();
         Files.move(home.resolve("second"), home.resolve("away"));
 
-        assertThat(obtain("latest").on(new Refusal("I did not plan.", "I have no login.", "Type this.")))
+        assertThat(obtain("latest").applyTo(new Refusal("I did not plan.", "I have no login.", "Type this.")))
                 .isInstanceOfSatisfying(
                         Refusal.class, told -> assertThat(told.why()).contains("may have a better snapshot"));
     }
@@ -265,11 +265,11 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         for (var length : List.of(0, 100, bytes.length - 1)) {
             Files.write(copy, Arrays.copyOf(bytes, length));
-            assertThat(obtain("latest")).isInstanceOf(SnapshotSupply.Failed.class);
+            assertThat(obtain("latest")).isInstanceOf(SnapshotProvider.Failed.class);
         }
         bytes[bytes.length / 2] ^= 1;
         Files.write(copy, bytes);
-        assertThat(obtain("latest")).isInstanceOf(SnapshotSupply.Failed.class);
+        assertThat(obtain("latest")).isInstanceOf(SnapshotProvider.Failed.class);
         assertThat(folder.path()).isEmptyDirectory();
     }
 
@@ -280,9 +280,9 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         Files.write(home.resolve("second/prod/" + newest().fileName() + ".age"), new byte[1 << 20]);
         restart("empty");
 
-        assertThat(((SnapshotSupply.Failed) obtain("latest")).refusal().instead())
+        assertThat(((SnapshotProvider.Failed) obtain("latest")).refusal().instead())
                 .contains(older);
-        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+        assertThat(obtain("latest")).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(newest().fileName()).isEqualTo(older);
     }
 
@@ -292,8 +292,8 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         etcd.ctl("snapshot", "save", file.toString());
         Files.write(folder.path().resolve("cut.db"), Arrays.copyOf(Files.readAllBytes(file), 8192));
 
-        assertThat(obtain("nightly.db")).isEqualTo(new SnapshotSupply.Ready(List.of()));
-        assertThat(((SnapshotSupply.Failed) obtain("cut.db")).refusal().why()).contains("its own checksum");
+        assertThat(obtain("nightly.db")).isEqualTo(new SnapshotProvider.Ready(List.of()));
+        assertThat(((SnapshotProvider.Failed) obtain("cut.db")).refusal().why()).contains("its own checksum");
         assertThat(port.snapshots()).singleElement().matches(one -> one.revision() == 2 && port.isIntact(one));
     }
 
@@ -304,7 +304,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
         assertThat(obtain(file.getFileName().toString()))
                 .isInstanceOfSatisfying(
-                        SnapshotSupply.Failed.class,
+                        SnapshotProvider.Failed.class,
                         failed -> assertThat(failed.refusal().why()).contains("Rename " + file));
     }
 

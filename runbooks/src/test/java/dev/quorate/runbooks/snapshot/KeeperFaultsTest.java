@@ -3,8 +3,6 @@ package dev.quorate.runbooks.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.backup.KeepPolicy;
-import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
@@ -15,6 +13,8 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
 import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.testing.Await;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.PlanText;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One fault at a time, and what the room and the card then say.
 final class KeeperFaultsTest {
-    private final SnapshottingBot bot = new SnapshottingBot(KeepPolicy.last(2), Runnable::run);
+    private final SnapshottingBot bot = new SnapshottingBot(RetentionPolicy.keepLast(2), Runnable::run);
     private final CountingCluster cluster = bot.cluster;
 
     @ParameterizedTest
@@ -151,7 +151,7 @@ final class KeeperFaultsTest {
 
         bot.restart();
 
-        assertThat(bot.keeper.state(Scene.NAME).faults())
+        assertThat(bot.snapshotScheduler.scheduleState(Scene.NAME).faults())
                 .containsOnlyKeys(ScheduleState.Fault.COPY, ScheduleState.Fault.LATE);
         assertThat(bot.room).isEmpty();
     }
@@ -161,7 +161,7 @@ final class KeeperFaultsTest {
         var thawed = new CountDownLatch(1);
         var stuck = new AtomicInteger();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var hung = new SnapshottingBot(KeepPolicy.last(2), threads);
+            var hung = new SnapshottingBot(RetentionPolicy.keepLast(2), threads);
             hung.place.beforeCall = () -> {
                 stuck.incrementAndGet();
                 Await.latch("the mount", thawed);
@@ -172,11 +172,11 @@ final class KeeperFaultsTest {
                         () -> stuck.get() > 0
                                 && hung.cluster.taken.size() > 3
                                 && hung.room.stream().anyMatch(text -> text.startsWith("I cannot copy")));
-                var asked = threads.submit(() -> hung.keeper.obtain(Scene.NAME, "latest", _ -> {}));
+                var asked = threads.submit(() -> hung.snapshotScheduler.obtain(Scene.NAME, "latest", _ -> {}));
                 tickUntil(hung, asked::isDone);
 
                 assertThat(Await.result("the restore", asked))
-                        .isInstanceOf(SnapshotSupply.Ready.class)
+                        .isInstanceOf(SnapshotProvider.Ready.class)
                         .asString()
                         .contains("may have a better snapshot");
                 assertThat(stuck).as("one thread for copies, one for restores").hasValueLessThanOrEqualTo(2);

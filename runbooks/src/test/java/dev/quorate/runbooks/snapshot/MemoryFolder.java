@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.snapshot;
 
-import dev.quorate.core.backup.SnapshotNote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
@@ -9,6 +8,7 @@ import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.SecondPlace;
 import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,8 +48,9 @@ final class MemoryFolder implements SnapshotFolder {
     public void note(Snapshot snapshot) throws IOException {
         files.put(
                 snapshot.fileName(),
-                SnapshotNote.parse(SnapshotNote.of(snapshot, Optional.empty()).bytes())
-                        .snapshot("/snapshots/" + snapshot.fileName(), Provenance.Maker.PLAN)
+                SnapshotMetadata.parse(
+                                SnapshotMetadata.of(snapshot, Optional.empty()).toBytes())
+                        .toSnapshot("/snapshots/" + snapshot.fileName(), Provenance.Maker.PLAN)
                         .orElseThrow());
     }
 

@@ -2,12 +2,12 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.backup.SnapshotNote;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.SecondPlace;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.snapshot.SnapshotMetadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,8 +86,8 @@ final class MemoryPlace implements SecondPlace {
     }
 
     private void store(Snapshot snapshot, String version) throws IOException {
-        var noted = SnapshotNote.parse(SnapshotNote.forCopy(snapshot).bytes())
-                .snapshot(snapshot.fileName(), Provenance.Maker.FETCH)
+        var noted = SnapshotMetadata.parse(SnapshotMetadata.forCopy(snapshot).toBytes())
+                .toSnapshot(snapshot.fileName(), Provenance.Maker.FETCH)
                 .orElseThrow();
         copies.put(noted.fileName(), new Listed(noted, noted.bytes() + 200, version));
     }

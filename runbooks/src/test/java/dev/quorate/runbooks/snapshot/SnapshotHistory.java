@@ -2,11 +2,11 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.backup.KeepPolicy;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.snapshot.RetentionPolicy;
 import dev.quorate.runbooks.stage.PlanText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
-/// Months of one cluster with up to four losses, and faults of the bot and its places in between. No fault destroys the
-/// last instance of a snapshot, so only the bot can. The checks use what really happened, and not the catalog.
+/// Months of one cluster with up to four losses, and faults of the bot and its places in between. No fault destroys
+/// the last instance of a snapshot, so only the bot can. The checks use what really happened, and not the catalog.
 final class SnapshotHistory {
     private static final Pattern LINE = Pattern.compile("(?m)^`(\\S+\\.db)`: (.*)$");
 
@@ -55,7 +55,9 @@ final class SnapshotHistory {
     SnapshotHistory(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
         bot = new SnapshottingBot(
-                random.nextInt(3) == 0 ? new KeepPolicy(0, 2, 3, 2, 0, 0) : KeepPolicy.last(1 + random.nextInt(4)),
+                random.nextInt(3) == 0
+                        ? new RetentionPolicy(0, 2, 3, 2, 0, 0)
+                        : RetentionPolicy.keepLast(1 + random.nextInt(4)),
                 Runnable::run);
         cluster = bot.cluster;
     }
@@ -228,7 +230,7 @@ final class SnapshotHistory {
         bot.periods(1);
         checkClaims();
         assertThat(cluster.folder.files.keySet()).allMatch(bot.place::hasSound);
-        assertThat(bot.keeper.state(Scene.NAME).faults()).isEmpty();
+        assertThat(bot.snapshotScheduler.scheduleState(Scene.NAME).faults()).isEmpty();
     }
 
     private void checkLatest() {
@@ -263,7 +265,7 @@ final class SnapshotHistory {
                 .as(about)
                 .isEqualTo(!truth.id().equals(cluster.id));
         if (!claims.contains("last seen in")
-                && bot.keeper.state(Scene.NAME).offSite().isPresent()) {
+                && bot.snapshotScheduler.scheduleState(Scene.NAME).offSite().isPresent()) {
             assertThat(claims.contains(" in /second") && !claims.contains("Found damaged"))
                     .as(about)
                     .isEqualTo(bot.place.hasSound(name));

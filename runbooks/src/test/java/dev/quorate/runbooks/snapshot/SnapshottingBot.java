@@ -2,11 +2,6 @@ package dev.quorate.runbooks.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.backup.Backups;
-import dev.quorate.core.backup.KeepPolicy;
-import dev.quorate.core.backup.Keeper;
-import dev.quorate.core.backup.Schedule;
-import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Lineage;
@@ -23,6 +18,11 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.question.Questions;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.snapshot.RetentionPolicy;
+import dev.quorate.core.snapshot.SnapshotPorts;
+import dev.quorate.core.snapshot.SnapshotSchedule;
+import dev.quorate.core.snapshot.SnapshotScheduler;
+import dev.quorate.core.snapshot.SnapshotSource;
 import dev.quorate.runbooks.recover.RestoreCluster;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.SceneFactory;
@@ -49,26 +49,26 @@ final class SnapshottingBot {
     final List<String> room = new CopyOnWriteArrayList<>();
     Lineage lineage = Lineage.of(Scene.CLUSTER);
     boolean isWatched;
-    Keeper keeper;
-    private final KeepPolicy keep;
+    SnapshotScheduler snapshotScheduler;
+    private final RetentionPolicy keep;
     private final Executor threads;
 
-    SnapshottingBot(KeepPolicy keep, Executor threads) {
+    SnapshottingBot(RetentionPolicy keep, Executor threads) {
         this.keep = keep;
         this.threads = threads;
         restart();
     }
 
     void restart() {
-        keeper = new Keeper(
-                List.of(new Backups(
+        snapshotScheduler = new SnapshotScheduler(
+                List.of(new SnapshotPorts(
                         Scene.NAME,
-                        Optional.of(new Schedule(EVERY, keep)),
+                        Optional.of(new SnapshotSchedule(EVERY, keep)),
                         new SnapshotSource(cluster, CountingCluster.ENDPOINTS),
                         cluster.folder,
                         cluster,
                         Optional.of(place))),
-                new Keeper.Context(List::of, _ -> lineage, _ -> isWatched, (_, text) -> room.add(text)),
+                new SnapshotScheduler.Context(List::of, _ -> lineage, _ -> isWatched, (_, text) -> room.add(text)),
                 () -> true,
                 clock,
                 threads);
@@ -76,7 +76,7 @@ final class SnapshottingBot {
 
     void after(Duration time) {
         clock.advance(time);
-        keeper.tick();
+        snapshotScheduler.tick();
     }
 
     /// Clients write meanwhile. The odd seconds keep a clock that was set back from repeating a name.
@@ -133,11 +133,11 @@ final class SnapshottingBot {
         var seen = scene.state();
         return new ClusterState(Scene.NAME, clock.now(), seen.endpoints(), seen.hosts(), cluster.folder.snapshots())
                 .with(lineage)
-                .with(keeper.state(Scene.NAME));
+                .with(snapshotScheduler.scheduleState(Scene.NAME));
     }
 
     Plan restorePlan(String word) {
-        var planned = keeper.obtain(Scene.NAME, word, _ -> {}).on(plan(word, allLost()));
+        var planned = snapshotScheduler.obtain(Scene.NAME, word, _ -> {}).applyTo(plan(word, allLost()));
         assertThat(planned).isInstanceOf(Plan.class);
         var plan = (Plan) planned;
         assertThat(cluster.folder.files).containsKey(restoredBy(plan));

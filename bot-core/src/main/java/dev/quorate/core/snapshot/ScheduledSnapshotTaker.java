@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
@@ -16,20 +16,20 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Takes one cluster's scheduled snapshots.
-final class Taking {
+final class ScheduledSnapshotTaker {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
 
-    private final Backups ports;
+    private final SnapshotPorts ports;
     private final Clock clock;
-    private final KnownSnapshots known;
-    private final Told notifier;
+    private final SnapshotIndex known;
+    private final SnapshotNotifier notifier;
 
     /// Each failure moves on to the next member, so that one sick member does not stop the schedule.
     private int failures;
 
-    Taking(KnownSnapshots known, Told notifier) {
+    ScheduledSnapshotTaker(SnapshotIndex known, SnapshotNotifier notifier) {
         this.known = known;
         this.notifier = notifier;
         ports = known.ports();
@@ -38,8 +38,8 @@ final class Taking {
 
     Snapshot take(Brake cancel) throws IOException {
         cancel.check();
-        var check = new MajorityCheck(ports, clock, cancel);
-        var seen = check.look(known.lineage());
+        var check = new SnapshotSourceChooser(ports, clock, cancel);
+        var seen = check.observe(known.lineage());
         if (seen.answered().stream().anyMatch(view -> view.status().version().generation() == Generation.V2)) {
             throw new IOException("etcd 2 has no snapshots");
         }
@@ -48,23 +48,25 @@ final class Taking {
                 .max()
                 .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
-        ports.needRoom(2 * bytes);
-        var last = known.onDisk().sound().filter(Snapshot::isScheduled).findFirst();
+        ports.requireSpace(2 * bytes);
+        var last = known.diskCatalog().sound().filter(Snapshot::isScheduled).findFirst();
         var differed = last.flatMap(one -> one.provenance().agreement())
                 .filter(then -> !then.differing().isEmpty());
         // Hashes compare only between two compactions, and a long transfer may see one. So they come first.
-        var candidates = check.candidates(seen, differed.isPresent());
+        var candidates = check.findCandidates(seen, differed.isPresent());
         var chosen = candidates.get(failures % candidates.size());
         var endpoint = chosen.member().endpoint();
         var hash = chosen.hash()
-                .or(() -> ports.source().hash(endpoint, chosen.member().status().revision()));
+                .or(() -> ports.source()
+                        .readHash(endpoint, chosen.member().status().revision()));
         if (last.isPresent()) {
             holdIfForked(last.get(), chosen.member());
         }
-        var saved = save(endpoint, ports.keepingRoom(bytes, cancel));
-        known.update(saved, noted -> known.afterAllCopies(noted).scheduled(hash).compared(chosen.agreement()));
+        var saved = save(endpoint, ports.cancelIfDiskLow(bytes, cancel));
+        known.updateMetadata(
+                saved, noted -> known.numberAfterCopies(noted).scheduled(hash).compared(chosen.agreement()));
         failures = 0;
-        notifier.compared(chosen);
+        notifier.reportAgreement(chosen);
         return saved;
     }
 
@@ -75,21 +77,23 @@ final class Taking {
                 .lastChange(last)
                 .filter(_ -> last.provenance().held().isEmpty()
                         && last.provenance().cluster().orElse(id).equals(id))
-                .filter(change -> ports.source().lacks(change, member.endpoint()));
+                .filter(change -> ports.source().lacksChange(change, member.endpoint()));
         if (lost.isPresent()) {
             var why = "the write of revision " + lost.get().revision() + " was gone";
-            known.update(last, noted -> noted.heldBecause(why));
-            notifier.say(notifier.text().held(last.with(last.provenance().heldBecause(why))));
+            known.updateMetadata(last, noted -> noted.heldBecause(why));
+            notifier.tellRooms(
+                    notifier.text().snapshotHeld(last.with(last.provenance().heldBecause(why))));
         }
     }
 
     private Snapshot save(Url endpoint, Brake cancel) throws IOException {
         cancel.check();
-        var name = ports.prefix() + STAMP.format(clock.now()) + ".db";
-        var watch = new Watch(endpoint, cancel);
+        var name = ports.scheduledPrefix() + STAMP.format(clock.now()) + ".db";
+        var watch = new TransferWatchdog(endpoint, cancel);
         var outcome = ports.source().save(name, endpoint, watch);
         if (outcome instanceof Outcome.Done) {
-            return ports.named(name).orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
+            return ports.findSnapshot(name)
+                    .orElseThrow(() -> new IOException(name + " was gone right after I saved it"));
         }
         failures++;
         if (watch.reason.isPresent()) {
@@ -105,13 +109,13 @@ final class Taking {
     }
 
     /// A defragmentation that somebody else starts waits for our stream, and its member answers nobody meanwhile.
-    private final class Watch implements SnapshotReader.Transfer {
+    private final class TransferWatchdog implements SnapshotReader.Transfer {
         private final Url endpoint;
         private final Brake cancel;
-        private Duration looked = clock.elapsed();
+        private Duration lastCheck = clock.elapsed();
         private Optional<IOException> reason = Optional.empty();
 
-        Watch(Url endpoint, Brake cancel) {
+        TransferWatchdog(Url endpoint, Brake cancel) {
             this.endpoint = endpoint;
             this.cancel = cancel;
         }
@@ -120,11 +124,11 @@ final class Taking {
         public boolean goesOn(long bytes) {
             try {
                 cancel.check();
-                if (clock.elapsed().minus(looked).compareTo(BETWEEN_LOOKS) >= 0) {
-                    if (!ports.source().answers(endpoint)) {
+                if (clock.elapsed().minus(lastCheck).compareTo(BETWEEN_CHECKS) >= 0) {
+                    if (!ports.source().isAnswering(endpoint)) {
                         throw new IOException(endpoint + " stopped answering, as in a defragmentation, so I let go");
                     }
-                    looked = clock.elapsed();
+                    lastCheck = clock.elapsed();
                 }
                 return true;
             } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ScheduleState;
@@ -9,26 +9,26 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
-public interface SnapshotSupply {
-    SnapshotSupply NONE = (_, _, _) -> new Ready(List.of());
+public interface SnapshotProvider {
+    SnapshotProvider NONE = (_, _, _) -> new Ready(List.of());
 
     /// `word` is a file name or `latest`. `meanwhile` is told if this may take long.
     Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException;
 
     /// Never waits.
-    default ScheduleState state(ClusterName cluster) {
+    default ScheduleState scheduleState(ClusterName cluster) {
         return ScheduleState.UNKNOWN;
     }
 
     sealed interface Result {
         /// Adds what the approver must know.
-        Planned on(Planned planned);
+        Planned applyTo(Planned planned);
     }
 
     /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card.
     record Ready(List<String> remarks) implements Result {
         @Override
-        public Planned on(Planned planned) {
+        public Planned applyTo(Planned planned) {
             return switch (planned) {
                 case Plan plan -> plan.remarking(remarks);
                 // Without a login, a refusal carries the steps that somebody then types.
@@ -40,7 +40,7 @@ public interface SnapshotSupply {
 
     record Failed(Refusal refusal) implements Result {
         @Override
-        public Planned on(Planned planned) {
+        public Planned applyTo(Planned planned) {
             return refusal;
         }
     }

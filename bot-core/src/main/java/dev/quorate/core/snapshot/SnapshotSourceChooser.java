@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Finds the members whose data is the cluster's, before a snapshot is taken from one of them.
-record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
+record SnapshotSourceChooser(SnapshotPorts ports, Clock clock, Brake cancel) {
     /// - `differing`: where the members with other data are
     record Candidate(
             EndpointView.Answered member,
@@ -32,8 +32,8 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
 
     /// Returns an observation of one cluster. If the endpoints answer for several, it is the expected one, or else
     /// the largest.
-    ClusterState look(Lineage lineage) throws IOException {
-        var byId = ports.source().answers().stream()
+    ClusterState observe(Lineage lineage) throws IOException {
+        var byId = ports.source().readEndpoints().stream()
                 .collect(Collectors.groupingBy(
                         view -> view.status().clusterId(), LinkedHashMap::new, Collectors.toList()));
         return byId.values().stream()
@@ -47,28 +47,28 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
 
     /// Returns the members with which most others agree, the leader last. Writes wait while the leader hashes, so that
     /// of a large database is asked only if the followers do not settle it, or if members `differedLastTime`.
-    List<Candidate> candidates(ClusterState seen, boolean differedLastTime) throws IOException {
+    List<Candidate> findCandidates(ClusterState seen, boolean differedLastTime) throws IOException {
         var spared = seen.answered().stream()
-                .filter(view -> leads(view) && view.status().dbInUseBytes() > EtcdReader.LARGE_BYTES)
+                .filter(view -> isLeader(view) && view.status().dbInUseBytes() > EtcdReader.LARGE_BYTES)
                 .map(EndpointView::endpoint)
                 .toList();
         if (!spared.isEmpty() && !differedLastTime && seen.answered().size() > 2) {
-            var followers = compared(seen, spared);
+            var followers = compareHashes(seen, spared);
             if (followers.getFirst().agreement().isMajority()) {
                 return followers;
             }
         }
-        return compared(seen, List.of());
+        return compareHashes(seen, List.of());
     }
 
-    private List<Candidate> compared(ClusterState first, List<Url> spared) throws IOException {
+    private List<Candidate> compareHashes(ClusterState first, List<Url> spared) throws IOException {
         try {
-            var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayGoOn(), clock);
+            var seen = ports.source().withHashes(first, url -> !spared.contains(url) && mayContinue(), clock);
             cancel.check();
             var all = seen.answered().stream()
                     .filter(EndpointView.Answered::isServing)
-                    .sorted(Comparator.comparing(MajorityCheck::leads))
-                    .map(view -> candidate(view, seen))
+                    .sorted(Comparator.comparing(SnapshotSourceChooser::isLeader))
+                    .map(view -> toCandidate(view, seen))
                     .toList();
             var bySupport = Comparator.comparingInt(
                             (Candidate one) -> one.agreement().agreeing())
@@ -77,11 +77,11 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
             return all.stream().filter(one -> bySupport.compare(one, best) == 0).toList();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Keeper.Ended();
+            throw new SnapshotScheduler.ShuttingDown();
         }
     }
 
-    private boolean mayGoOn() {
+    private boolean mayContinue() {
         try {
             cancel.check();
             return true;
@@ -90,7 +90,7 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
         }
     }
 
-    private static Candidate candidate(EndpointView.Answered view, ClusterState seen) {
+    private static Candidate toCandidate(EndpointView.Answered view, ClusterState seen) {
         var id = view.status().memberId();
         var voters = ((EndpointView.Current) view.reading())
                 .members().stream().filter(Member::voter).toList();
@@ -98,8 +98,9 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
         var agreeing = voters.stream()
                 .filter(voter -> voter.id().equals(id) || (hash.isPresent() && hash.equals(hashOf(voter.id(), seen))))
                 .toList();
-        var differing =
-                voters.stream().filter(voter -> differ(id, voter.id(), seen)).toList();
+        var differing = voters.stream()
+                .filter(voter -> haveDifferentData(id, voter.id(), seen))
+                .toList();
         var differingIds = differing.stream().map(Member::id).toList();
         var agreement = new MemberAgreement(agreeing.size(), voters.size(), differingIds);
         return new Candidate(
@@ -107,7 +108,7 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
     }
 
     /// Compares only these two, so that a third member without a hash hides nothing.
-    private static boolean differ(MemberId one, MemberId other, ClusterState seen) {
+    private static boolean haveDifferentData(MemberId one, MemberId other, ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return false;
         }
@@ -122,7 +123,7 @@ record MajorityCheck(Backups ports, Clock clock, Brake cancel) {
         return seen.hashes().get(member) instanceof DataHash.Hashed hashed ? Optional.of(hashed) : Optional.empty();
     }
 
-    private static boolean leads(EndpointView.Answered view) {
+    private static boolean isLeader(EndpointView.Answered view) {
         return view.status().memberId().equals(view.status().leader());
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
 
 /// Brings one cluster's off-site storage into line with the catalog. Each pass begins with a listing, so a copy that
 /// was lost is made again, and a deletion that was missed is made up for.
-final class Copier {
-    private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
+final class OffSiteCopier {
+    private static final Logger LOG = LoggerFactory.getLogger(OffSiteCopier.class);
     /// A bucket may forbid deleting and overwriting, for a time or for good.
     private static final Duration AFTER_REFUSAL = Duration.ofDays(1);
 
-    private final KnownSnapshots known;
+    private final SnapshotIndex known;
     private final SecondPlace storage;
-    private final Schedule schedule;
+    private final SnapshotSchedule schedule;
     private final Clock clock;
-    private final Upkeep localJob;
-    private final Told notifier;
-    private final PlaceCalls calls;
-    private final CopyChecks checks;
+    private final LocalSnapshotJob localJob;
+    private final SnapshotNotifier notifier;
+    private final OffSiteCaller calls;
+    private final OffSiteVerifier checks;
     private final Map<String, Duration> refused = new HashMap<>();
     /// Own snapshots without a series cannot be told from another bot's once their files are gone.
     private final Set<String> ownUnnumbered = new HashSet<>();
@@ -51,16 +51,21 @@ final class Copier {
     /// Since when a snapshot has waited and no copy was made.
     private volatile Optional<Duration> waitingSince = Optional.empty();
 
-    Copier(KnownSnapshots known, Schedule schedule, Upkeep localJob, Told notifier, Executor threads) {
+    OffSiteCopier(
+            SnapshotIndex known,
+            SnapshotSchedule schedule,
+            LocalSnapshotJob localJob,
+            SnapshotNotifier notifier,
+            Executor threads) {
         this.known = known;
         this.schedule = schedule;
         this.localJob = localJob;
         this.notifier = notifier;
         storage = known.ports().storage();
         clock = known.clock();
-        calls = new PlaceCalls(threads, clock);
+        calls = new OffSiteCaller(threads, clock);
         quietOfLossesUntil = clock.elapsed();
-        checks = new CopyChecks(known, schedule, calls, notifier);
+        checks = new OffSiteVerifier(known, schedule, calls, notifier);
         next = clock.elapsed();
         known.files().stream()
                 .filter(one -> one.isScheduled() && one.provenance().sequence().isEmpty())
@@ -77,7 +82,7 @@ final class Copier {
 
     /// For the thread that takes snapshots.
     void wakeIfNeeded() {
-        if (waiting(known.withoutRecord()).isEmpty()) {
+        if (listUncopied(known.catalogWithoutRecord()).isEmpty()) {
             waitingSince = Optional.empty();
             return;
         }
@@ -85,21 +90,21 @@ final class Copier {
         waitingSince = Optional.of(since);
         if (failingSince.isEmpty()) {
             next = Collections.min(List.of(next, clock.elapsed()));
-            var allowed =
-                    Collections.max(List.of(schedule.every(), PlaceCalls.SHORT)).plus(schedule.grace());
+            var allowed = Collections.max(List.of(schedule.every(), OffSiteCaller.SHORT))
+                    .plus(schedule.gracePeriod());
             if (clock.elapsed().minus(since).compareTo(allowed) > 0) {
-                fault("no copy has got there for more than " + Amounts.roughly(allowed));
+                reportFault("no copy has got there for more than " + Amounts.roughly(allowed));
             }
         }
     }
 
-    void fault(String why) {
-        notifier.fault(ScheduleState.Fault.COPY, storage.name() + ": " + why);
+    void reportFault(String why) {
+        notifier.reportFault(ScheduleState.Fault.COPY, storage.name() + ": " + why);
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
-    void tend(Brake cancel) {
-        next = clock.elapsed().plus(schedule.poll());
+    void runPass(Brake cancel) {
+        next = clock.elapsed().plus(schedule.pollInterval());
         wasRefusedInThisPass = false;
         refused.values().removeIf(until -> until.compareTo(clock.elapsed()) < 0);
         try {
@@ -109,11 +114,11 @@ final class Copier {
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
-            notifier.recovered(ScheduleState.Fault.COPY, notifier.text().copied(storage));
+            notifier.reportRecovery(ScheduleState.Fault.COPY, notifier.text().copyWorks(storage));
         } catch (Brake.GaveWay e) {
             LOG.debug("the copies to {} wait: {}", storage.name(), e.getMessage());
         } catch (IOException e) {
-            failed(Causes.clause(e));
+            handleFailure(IoErrorText.describe(e));
         }
     }
 
@@ -121,12 +126,13 @@ final class Copier {
     /// is known.
     private Optional<List<SecondPlace.Listed>> listOrCopyBlindly(Brake cancel) throws IOException {
         try {
-            return Optional.of(known.list(calls, PlaceCalls.SHORT, cancel));
+            return Optional.of(known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            var snapshot = waiting(known.onDisk()).stream().findFirst().orElseThrow(() -> e);
-            if (put(snapshot, cancel)) {
+            var snapshot =
+                    listUncopied(known.diskCatalog()).stream().findFirst().orElseThrow(() -> e);
+            if (upload(snapshot, cancel)) {
                 noteCopied(snapshot);
                 known.forgetListing();
             }
@@ -135,11 +141,11 @@ final class Copier {
     }
 
     private void reconcile(List<SecondPlace.Listed> listed, Brake cancel) throws IOException {
-        checks.check(listed, cancel);
+        checks.verifyNext(listed, cancel);
         forgetLostCopies();
-        describe(cancel);
+        updateMetadata(cancel);
         prune(cancel);
-        var waiting = waiting(known.catalog());
+        var waiting = listUncopied(known.catalog());
         if (!waiting.isEmpty()) {
             copy(waiting.getFirst(), cancel);
             prune(cancel);
@@ -150,20 +156,20 @@ final class Copier {
     }
 
     /// A short absence is no news while there is nothing to copy.
-    private void failed(String why) {
+    private void handleFailure(String why) {
         LOG.info("no copy to {} yet: {}", storage.name(), why);
         var since = failingSince.orElseGet(clock::elapsed);
         failingSince = Optional.of(since);
-        next = clock.elapsed().plus(schedule.retry());
-        var isGone = known.state().offSite().isPresent()
-                && clock.elapsed().minus(since).compareTo(schedule.grace()) >= 0;
-        if (isGone || !waiting(known.withoutRecord()).isEmpty()) {
-            fault(why);
+        next = clock.elapsed().plus(schedule.retryDelay());
+        var isGone = known.scheduleState().offSite().isPresent()
+                && clock.elapsed().minus(since).compareTo(schedule.gracePeriod()) >= 0;
+        if (isGone || !listUncopied(known.catalogWithoutRecord()).isEmpty()) {
+            reportFault(why);
         }
     }
 
     /// Those that guard against a loss come first, then the newest.
-    private List<Snapshot> waiting(SnapshotCatalog catalog) {
+    private List<Snapshot> listUncopied(SnapshotCatalog catalog) {
         return catalog.sound()
                 .filter(one -> one.proof().isPresent() && !one.isOfAnotherTool() && !isCopied(one))
                 .sorted(Comparator.comparing(one -> !catalog.guardsAgainstLoss(one)))
@@ -175,28 +181,29 @@ final class Copier {
     }
 
     private void forgetLostCopies() throws IOException {
-        var there = known.offSite();
+        var there = known.offSiteCatalog();
         var lost = known.files().stream()
                 .filter(file -> isCopied(file) && there.named(file.fileName()).isEmpty())
                 .toList();
         for (var file : lost) {
-            known.update(file, Provenance::withoutCopy);
+            known.updateMetadata(file, Provenance::withoutCopy);
         }
         if (!lost.isEmpty() && clock.elapsed().compareTo(quietOfLossesUntil) >= 0) {
             quietOfLossesUntil = clock.elapsed().plusDays(1);
-            notifier.say(notifier.text().lostCopies(lost.size()));
+            notifier.tellRooms(notifier.text().lostCopies(lost.size()));
         }
     }
 
     /// Returns false if the file is damaged, or retention was quicker.
-    private boolean put(Snapshot snapshot, Brake cancel) throws IOException {
+    private boolean upload(Snapshot snapshot, Brake cancel) throws IOException {
         try {
-            if (calls.call(PlaceCalls.toTransfer(snapshot), cancel, watched -> storage.put(snapshot, watched))) {
+            if (calls.call(
+                    OffSiteCaller.transferDeadline(snapshot), cancel, watched -> storage.put(snapshot, watched))) {
                 return true;
             }
             localJob.noteDamage(snapshot, "it does not match its checksum");
         } catch (NoSuchFileException e) {
-            if (known.ports().named(snapshot.fileName()).isPresent()) {
+            if (known.ports().findSnapshot(snapshot.fileName()).isPresent()) {
                 throw e;
             }
         }
@@ -204,11 +211,11 @@ final class Copier {
     }
 
     private void copy(Snapshot snapshot, Brake cancel) throws IOException {
-        if (!put(snapshot, cancel)) {
+        if (!upload(snapshot, cancel)) {
             return;
         }
-        checks.noteWritten(snapshot, known.list(calls, PlaceCalls.SHORT, cancel));
-        if (known.offSite()
+        checks.noteWritten(snapshot, known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
+        if (known.offSiteCatalog()
                 .sound()
                 .noneMatch(copy -> copy.fileName().equals(snapshot.fileName())
                         && copy.sha256().equals(snapshot.sha256()))) {
@@ -218,22 +225,22 @@ final class Copier {
     }
 
     private void noteCopied(Snapshot snapshot) throws IOException {
-        known.update(snapshot, noted -> noted.copiedTo(storage.name()));
+        known.updateMetadata(snapshot, noted -> noted.copiedTo(storage.name()));
         LOG.info("copied {} to {}", snapshot.path(), storage.name());
     }
 
     /// A new bot must learn of a hold, also when the snapshots that showed the loss are gone.
-    private void describe(Brake cancel) throws IOException {
+    private void updateMetadata(Brake cancel) throws IOException {
         var catalog = known.catalog();
-        for (var copy : known.state().offSite().orElseThrow().copies()) {
+        for (var copy : known.scheduleState().offSite().orElseThrow().copies()) {
             var found = catalog.named(copy.fileName()).orElse(copy);
             var completed = copy.with(copy.provenance().completedBy(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
-                if (known.ports().named(copy.fileName()).isEmpty()
+                if (known.ports().findSnapshot(copy.fileName()).isEmpty()
                         && catalog.lossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
-                    notifier.raise("held " + copy.fileName(), notifier.text().held(found));
+                    notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
                 }
-                attempt("rewrite the note of " + copy.fileName(), cancel, watched -> {
+                tryUnlessRefused("rewrite the note of " + copy.fileName(), cancel, watched -> {
                     storage.describe(completed, watched);
                     return true;
                 });
@@ -244,40 +251,40 @@ final class Copier {
     /// The storage must do without the bot's disk, so what guards against a loss there stays until better has
     /// arrived. A copy that seems damaged may only lack its key.
     private void prune(Brake cancel) throws IOException {
-        var onDisk = known.onDisk();
-        var there = known.offSite();
+        var onDisk = known.diskCatalog();
+        var there = known.offSiteCatalog();
         var series = Provenance.Sequence.seriesOf(onDisk.all());
         Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
                 || (one.isScheduled()
                         && series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
-        var expired = new Retention(schedule.keep(), isOwn, Set.of()).expired(known.catalog());
+        var expired = new Retention(schedule.keep(), isOwn, Set.of()).findExpired(known.catalog());
         var hasDeleted = false;
         for (var copy : there.sound().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
-                hasDeleted |= attempt("delete " + copy.fileName(), cancel, watched -> {
+                hasDeleted |= tryUnlessRefused("delete " + copy.fileName(), cancel, watched -> {
                     storage.delete(copy.fileName(), watched);
                     return true;
                 });
             }
         }
         if (hasDeleted) {
-            known.list(calls, PlaceCalls.SHORT, cancel);
+            known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
         }
     }
 
     /// Returns whether it was done. After a failure, a listing tells a refusal from an outage of the storage.
-    private boolean attempt(String what, Brake cancel, PlaceCalls.Call<Boolean> call) throws IOException {
+    private boolean tryUnlessRefused(String what, Brake cancel, OffSiteCaller.Call<Boolean> call) throws IOException {
         if (refused.containsKey(what) || wasRefusedInThisPass) {
             return false;
         }
         try {
-            return calls.call(PlaceCalls.SHORT, cancel, call);
+            return calls.call(OffSiteCaller.SHORT, cancel, call);
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            known.list(calls, PlaceCalls.SHORT, cancel);
-            LOG.info("I cannot {} in {}: {}", what, storage.name(), Causes.clause(e));
+            known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+            LOG.info("I cannot {} in {}: {}", what, storage.name(), IoErrorText.describe(e));
             refused.put(what, clock.elapsed().plus(AFTER_REFUSAL));
             wasRefusedInThisPass = true;
             return false;

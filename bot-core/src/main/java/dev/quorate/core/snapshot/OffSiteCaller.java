@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Snapshot;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /// Gives calls to the off-site storage a deadline. Nothing can end a call into a mount that hangs, so each runs on a
 /// thread of its own and is left behind. Until it returns, further calls fail at once and take no more threads.
-final class PlaceCalls {
+final class OffSiteCaller {
     /// For everything but a transfer. The first listing reads every note.
     static final Duration SHORT = Duration.ofMinutes(10);
 
@@ -32,12 +32,12 @@ final class PlaceCalls {
         T run(Brake watched) throws IOException;
     }
 
-    PlaceCalls(Executor threads, Clock clock) {
+    OffSiteCaller(Executor threads, Clock clock) {
         this.threads = threads;
         this.clock = clock;
     }
 
-    static Duration toTransfer(Snapshot snapshot) {
+    static Duration transferDeadline(Snapshot snapshot) {
         return SHORT.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
     }
 
@@ -61,12 +61,12 @@ final class PlaceCalls {
                 try {
                     return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException _) {
-                    watchdog.needProgress();
+                    watchdog.requireProgress();
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Keeper.Ended();
+            throw new SnapshotScheduler.ShuttingDown();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failure) {
                 throw failure;
@@ -97,10 +97,10 @@ final class PlaceCalls {
                 throw new GaveWay("nobody waits for this any more");
             }
             cancel.check();
-            needProgress();
+            requireProgress();
         }
 
-        void needProgress() throws IOException {
+        void requireProgress() throws IOException {
             var now = clock.elapsed();
             if (now.minus(checked).compareTo(SILENCE) > 0) {
                 throw new IOException(

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
@@ -26,17 +26,17 @@ import java.util.stream.Collectors;
 
 /// The text of the `.properties` file beside a snapshot or its copy. Only time, size, checksum and revision are
 /// required, and unknown keys are ignored.
-public final class SnapshotNote {
+public final class SnapshotMetadata {
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
     private static final int LONGEST_REASON = 200;
     private static final Instant LAST_DATE = Instant.parse("9999-12-31T00:00:00Z");
 
     private final Properties note = new Properties();
 
-    private SnapshotNote() {}
+    private SnapshotMetadata() {}
 
-    public static SnapshotNote parse(byte[] text) {
-        var parsed = new SnapshotNote();
+    public static SnapshotMetadata parse(byte[] text) {
+        var parsed = new SnapshotMetadata();
         try {
             parsed.note.load(new ByteArrayInputStream(text));
         } catch (IOException | IllegalArgumentException _) {
@@ -45,21 +45,21 @@ public final class SnapshotNote {
         return parsed;
     }
 
-    public static SnapshotNote of(Snapshot snapshot, Optional<String> endpoint) {
-        var made = new SnapshotNote();
+    public static SnapshotMetadata of(Snapshot snapshot, Optional<String> endpoint) {
+        var made = new SnapshotMetadata();
         made.set("time", snapshot.at());
         made.set("bytes", snapshot.bytes());
         made.set("sha256", snapshot.sha256());
         made.set("revision", snapshot.revision());
         endpoint.ifPresent(url -> made.set("endpoint", url));
         made.setOrigin(snapshot.provenance());
-        made.setFindings(snapshot.provenance());
+        made.setTestResults(snapshot.provenance());
         return made;
     }
 
     /// This note is not encrypted, so it leaves out the words of a test, which may quote etcd. It adds what can
     /// otherwise be read from the file.
-    public static SnapshotNote forCopy(Snapshot snapshot) {
+    public static SnapshotMetadata forCopy(Snapshot snapshot) {
         var known = snapshot.provenance().withoutCopy();
         var made = of(snapshot.with(snapshot.keyCount().map(known::counted).orElse(known)), Optional.empty());
         List.of("proof.detail", "proof.keys", "proof.keys.unleased", "proof.keys.permanent")
@@ -92,7 +92,7 @@ public final class SnapshotNote {
         });
     }
 
-    private void setFindings(Provenance known) {
+    private void setTestResults(Provenance known) {
         known.keys()
                 .ifPresent(
                         count -> setKeys("keys", OptionalLong.of(count.keys()), count.unleased(), count.permanent()));
@@ -121,83 +121,87 @@ public final class SnapshotNote {
     }
 
     /// A colon in a value needs no escape, and scripts read the times.
-    public byte[] bytes() throws IOException {
+    public byte[] toBytes() throws IOException {
         var text = new ByteArrayOutputStream();
         note.store(text, "a verified etcd snapshot; sha256 is that of the whole file");
         return text.toString(StandardCharsets.ISO_8859_1).replace("\\:", ":").getBytes(StandardCharsets.ISO_8859_1);
     }
 
     public Optional<String> endpoint() {
-        return text("endpoint");
+        return readText("endpoint");
     }
 
     /// Empty if the note is damaged. `unnamed` is the maker if it names none.
-    public Optional<Snapshot> snapshot(String path, Provenance.Maker unnamed) {
+    public Optional<Snapshot> toSnapshot(String path, Provenance.Maker unnamed) {
         try {
-            var alarms = text("alarm.corrupt")
+            var alarms = readText("alarm.corrupt")
                     .map(member -> new Alarm(MemberId.parse(member).orElse(MemberId.NOBODY), Alarm.Kind.CORRUPT))
                     .stream()
                     .toList();
-            return text("sha256")
+            return readText("sha256")
                     .filter(SHA_256.asMatchPredicate())
                     .map(sha256 -> new Snapshot(
-                            time("time"),
+                            readTime("time"),
                             path,
-                            number("bytes"),
+                            readNumber("bytes"),
                             sha256,
-                            number("revision"),
+                            readNumber("revision"),
                             alarms,
-                            provenance(unnamed)));
+                            readProvenance(unnamed)));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }
     }
 
-    private Provenance provenance(Provenance.Maker unnamed) {
+    private Provenance readProvenance(Provenance.Maker unnamed) {
         return new Provenance(
-                text("maker").map(Provenance.Maker::valueOf).orElse(unnamed),
-                text("cluster").flatMap(ClusterId::parse),
-                text("hash")
-                        .map(_ ->
-                                new DataHash.Hashed(number("hash.revision"), number("hash.compacted"), number("hash"))),
-                text("proof")
+                readText("maker").map(Provenance.Maker::valueOf).orElse(unnamed),
+                readText("cluster").flatMap(ClusterId::parse),
+                readText("hash")
+                        .map(_ -> new DataHash.Hashed(
+                                readNumber("hash.revision"), readNumber("hash.compacted"), readNumber("hash"))),
+                readText("proof")
                         .map(kind -> new Proof(
                                 Proof.Kind.valueOf(kind),
-                                time("proof.time"),
+                                readTime("proof.time"),
                                 Escaped.line(note.getProperty("proof.detail", "its note says so")),
-                                count("proof.keys"),
-                                count("proof.keys.unleased"),
-                                count("proof.keys.permanent"))),
-                text("copy"),
-                text("held").map(why -> Escaped.cut(Escaped.label(why), LONGEST_REASON)),
-                origin(),
-                text("keys")
+                                readCount("proof.keys"),
+                                readCount("proof.keys.unleased"),
+                                readCount("proof.keys.permanent"))),
+                readText("copy"),
+                readText("held").map(why -> Escaped.cut(Escaped.label(why), LONGEST_REASON)),
+                readOrigin(),
+                readText("keys")
                         .map(_ -> new KeyCount(
-                                number("revision"), number("keys"), count("keys.unleased"), count("keys.permanent"))),
-                text("lost.revision").map(_ -> new Provenance.KeysLost(number("lost.revision"), time("lost.time"))));
+                                readNumber("revision"),
+                                readNumber("keys"),
+                                readCount("keys.unleased"),
+                                readCount("keys.permanent"))),
+                readText("lost.revision")
+                        .map(_ -> new Provenance.KeysLost(readNumber("lost.revision"), readTime("lost.time"))));
     }
 
-    private Provenance.Origin origin() {
+    private Provenance.Origin readOrigin() {
         var differing = Arrays.stream(note.getProperty("voters.differing", "").split(",", -1))
                 .flatMap(id -> MemberId.parse(id).stream())
                 .toList();
         return new Provenance.Origin(
-                text("series")
+                readText("series")
                         .map(series -> new Provenance.Sequence(
-                                series, Math.clamp(number("series.number"), 0, Long.MAX_VALUE / 2))),
-                text("purpose").map(Provenance.Purpose::valueOf).orElse(Provenance.Purpose.UNKNOWN),
-                text("voters")
+                                series, Math.clamp(readNumber("series.number"), 0, Long.MAX_VALUE / 2))),
+                readText("purpose").map(Provenance.Purpose::valueOf).orElse(Provenance.Purpose.UNKNOWN),
+                readText("voters")
                         .map(voters -> new MemberAgreement(
                                 Integer.parseInt(note.getProperty("voters.agreeing", "")),
                                 Integer.parseInt(voters),
                                 differing)));
     }
 
-    private Optional<String> text(String key) {
+    private Optional<String> readText(String key) {
         return Optional.ofNullable(note.getProperty(key));
     }
 
-    private Instant time(String key) {
+    private Instant readTime(String key) {
         var time = Instant.parse(note.getProperty(key, ""));
         if (Math.abs(time.getEpochSecond()) > LAST_DATE.getEpochSecond()) {
             throw new DateTimeException("no clock shows this");
@@ -205,11 +209,11 @@ public final class SnapshotNote {
         return time;
     }
 
-    private long number(String key) {
+    private long readNumber(String key) {
         return Long.parseLong(note.getProperty(key, ""));
     }
 
-    private OptionalLong count(String key) {
-        return text(key).stream().mapToLong(Long::parseLong).findFirst();
+    private OptionalLong readCount(String key) {
+        return readText(key).stream().mapToLong(Long::parseLong).findFirst();
     }
 }

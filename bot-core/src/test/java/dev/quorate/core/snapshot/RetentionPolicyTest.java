@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class KeepPolicyTest {
+final class RetentionPolicyTest {
     private static Snapshot at(Instant time) {
         return new Snapshot(time, time.toString(), 1, "", 1);
     }
@@ -25,12 +25,13 @@ final class KeepPolicyTest {
                         "2031-01-01T00")
                 .map(hour -> at(Instant.parse(hour + ":00:00Z")))
                 .toList();
-        assertThat(new KeepPolicy(0, 0, 3, 0, 0, 0).select(all)).containsExactly(all.get(0), all.get(1), all.get(3));
+        assertThat(new RetentionPolicy(0, 0, 3, 0, 0, 0).select(all))
+                .containsExactly(all.get(0), all.get(1), all.get(3));
     }
 
     @Test
     void the_oldest_snapshot_gets_as_old_as_foretold() {
-        var policy = new KeepPolicy(0, 24, 7, 4, 0, 0);
+        var policy = new RetentionPolicy(0, 24, 7, 4, 0, 0);
         var every = Duration.ofHours(6);
         var kept = new ArrayList<Snapshot>();
         var oldest = 0L;
@@ -40,6 +41,6 @@ final class KeepPolicyTest {
             oldest = Math.max(oldest, Duration.between(kept.getLast().at(), now).toHours());
             kept.retainAll(policy.select(kept));
         }
-        assertThat(policy.reach(every)).hasHours(oldest);
+        assertThat(policy.maxAge(every)).hasHours(oldest);
     }
 }

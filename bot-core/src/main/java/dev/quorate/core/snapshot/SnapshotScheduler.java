@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /// Schedules the work on the snapshots of all clusters. One thread takes and tests them, one cluster at a time; each
 /// cluster's copies are made on another. All of that yields to any run, and to a restore that needs a snapshot.
-public final class Keeper implements SnapshotSupply {
-    private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
+public final class SnapshotScheduler implements SnapshotProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     /// Each transfer needs memory. A storage that hangs gives up its turn at its deadline.
     private static final int MOST_COPYING = 4;
     private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
@@ -48,7 +48,7 @@ public final class Keeper implements SnapshotSupply {
     private final Clock clock;
     private final Executor threads;
     private final AtomicInteger restores = new AtomicInteger();
-    private final Set<Copier> copying = ConcurrentHashMap.newKeySet();
+    private final Set<OffSiteCopier> copying = ConcurrentHashMap.newKeySet();
     private volatile Optional<Duration> busySince = Optional.empty();
     private volatile Duration nextCount;
 
@@ -62,49 +62,53 @@ public final class Keeper implements SnapshotSupply {
             Predicate<ClusterName> isWatched,
             BiConsumer<ClusterName, String> rooms) {}
 
-    private record Cluster(KnownSnapshots known, Supply supply, Optional<Scheduled> scheduled) {}
+    private record Cluster(SnapshotIndex known, SnapshotFetcher supply, Optional<ScheduledJobs> scheduled) {}
 
-    private record Scheduled(Upkeep localJob, Told notifier, Optional<Copier> copier) {}
+    private record ScheduledJobs(
+            LocalSnapshotJob localJob, SnapshotNotifier notifier, Optional<OffSiteCopier> copier) {}
 
     /// The bot is shutting down, or another one leads. Nothing is missed by that.
-    static final class Ended extends Brake.GaveWay {
+    static final class ShuttingDown extends Brake.GaveWay {
         private static final long serialVersionUID = 1;
 
-        Ended() {
+        ShuttingDown() {
             super("I am shutting down, or another bot leads");
         }
     }
 
     /// `threads` starts each task at once, on a thread of its own.
-    public Keeper(List<Backups> all, Context context, BooleanSupplier leads, Clock clock, Executor threads) {
+    public SnapshotScheduler(
+            List<SnapshotPorts> all, Context context, BooleanSupplier leads, Clock clock, Executor threads) {
         this.context = context;
         this.leads = leads;
         this.clock = clock;
         this.threads = threads;
         nextCount = clock.elapsed();
         for (var ports : all) {
-            var known = new KnownSnapshots(ports, clock, () -> context.lineage().apply(ports.cluster()));
+            var known = new SnapshotIndex(ports, clock, () -> context.lineage().apply(ports.cluster()));
             clusters.put(
                     ports.cluster(),
                     new Cluster(
                             known,
-                            new Supply(known, threads, this::needLead),
-                            ports.schedule().map(schedule -> scheduled(known, schedule))));
+                            new SnapshotFetcher(known, threads, this::requireLeadership),
+                            ports.schedule().map(schedule -> createScheduled(known, schedule))));
         }
     }
 
-    private Scheduled scheduled(KnownSnapshots known, Schedule schedule) {
+    private ScheduledJobs createScheduled(SnapshotIndex known, SnapshotSchedule schedule) {
         var name = known.ports().cluster();
-        var notifier = new Told(
+        var notifier = new SnapshotNotifier(
                 known,
                 schedule,
                 context.isWatched().test(name),
                 text -> context.rooms().accept(name, text));
-        var localJob = new Upkeep(known, schedule, this::inUse, notifier);
-        return new Scheduled(
+        var localJob = new LocalSnapshotJob(known, schedule, this::snapshotsInUse, notifier);
+        return new ScheduledJobs(
                 localJob,
                 notifier,
-                known.ports().offSiteStorage().map(_ -> new Copier(known, schedule, localJob, notifier, threads)));
+                known.ports()
+                        .offSiteStorage()
+                        .map(_ -> new OffSiteCopier(known, schedule, localJob, notifier, threads)));
     }
 
     /// Starts what is due, and waits for none of it. Call it about once a second, on one thread.
@@ -114,15 +118,15 @@ public final class Keeper implements SnapshotSupply {
         }
         var since = busySince;
         if (since.isPresent()) {
-            schedules().forEach(one -> guarded(() -> one.localJob().tellIfOverdue(since.get()), () -> {}));
+            schedules().forEach(one -> runCatching(() -> one.localJob().tellIfOverdue(since.get()), () -> {}));
         } else if (isCountDue() || schedules().anyMatch(one -> one.localJob().isDue())) {
             busySince = Optional.of(clock.elapsed());
-            threads.execute(this::tendDisk);
+            threads.execute(this::runDiskWork);
         }
-        claimCopier().ifPresent(first -> threads.execute(() -> copyFrom(first)));
+        claimCopier().ifPresent(first -> threads.execute(() -> runCopiers(first)));
     }
 
-    private Stream<Scheduled> schedules() {
+    private Stream<ScheduledJobs> schedules() {
         return clusters.values().stream().flatMap(cluster -> cluster.scheduled().stream());
     }
 
@@ -130,21 +134,21 @@ public final class Keeper implements SnapshotSupply {
         return clock.elapsed().compareTo(nextCount) >= 0;
     }
 
-    private void tendDisk() {
+    private void runDiskWork() {
         try {
             schedules()
                     .filter(one -> one.localJob().isDue())
-                    .forEach(one -> guarded(
+                    .forEach(one -> runCatching(
                             () -> {
-                                one.localJob().tend(this::giveWay);
-                                one.copier().ifPresent(Copier::wakeIfNeeded);
+                                one.localJob().runPass(this::yieldToRuns);
+                                one.copier().ifPresent(OffSiteCopier::wakeIfNeeded);
                             },
-                            () -> one.notifier().fault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
+                            () -> one.notifier().reportFault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
             if (isCountDue()) {
                 nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
                 clusters.values().stream()
                         .filter(cluster -> cluster.scheduled().isEmpty())
-                        .forEach(cluster -> guarded(() -> countKeys(cluster.known()), () -> {}));
+                        .forEach(cluster -> runCatching(() -> countKeys(cluster.known()), () -> {}));
             }
         } finally {
             busySince = Optional.empty();
@@ -152,9 +156,9 @@ public final class Keeper implements SnapshotSupply {
     }
 
     /// Without a schedule there is no restore test that would count them.
-    private void countKeys(KnownSnapshots known) {
+    private void countKeys(SnapshotIndex known) {
         try {
-            known.countKeys(1, this::giveWay);
+            known.countKeys(1, this::yieldToRuns);
         } catch (IOException e) {
             LOG.debug(
                     "the keys of a snapshot of {} were not counted",
@@ -164,21 +168,21 @@ public final class Keeper implements SnapshotSupply {
     }
 
     /// Returns the one that has waited longest.
-    private synchronized Optional<Copier> claimCopier() {
+    private synchronized Optional<OffSiteCopier> claimCopier() {
         var next = schedules()
                 .flatMap(one -> one.copier().stream())
                 .filter(copier -> copier.isDue() && !copying.contains(copier))
-                .min(Comparator.comparing(Copier::dueAt))
+                .min(Comparator.comparing(OffSiteCopier::dueAt))
                 .filter(_ -> copying.size() < MOST_COPYING);
         next.ifPresent(copying::add);
         return next;
     }
 
-    private void copyFrom(Copier first) {
+    private void runCopiers(OffSiteCopier first) {
         for (var next = Optional.of(first); next.isPresent(); next = claimCopier()) {
             var copier = next.get();
             try {
-                guarded(() -> copier.tend(this::giveWay), () -> copier.fault(BROKE_OFF));
+                runCatching(() -> copier.runPass(this::yieldToRuns), () -> copier.reportFault(BROKE_OFF));
             } finally {
                 copying.remove(copier);
             }
@@ -186,7 +190,7 @@ public final class Keeper implements SnapshotSupply {
     }
 
     /// An error that comes at every round must not end the snapshots in silence.
-    private static void guarded(Runnable work, Runnable tell) {
+    private static void runCatching(Runnable work, Runnable tell) {
         try {
             work.run();
         } catch (RuntimeException e) {
@@ -200,8 +204,8 @@ public final class Keeper implements SnapshotSupply {
     }
 
     /// A run of another cluster shares the bot's disk and network. One that waits for a person uses nothing.
-    private void giveWay() throws Brake.GaveWay {
-        needLead();
+    private void yieldToRuns() throws Brake.GaveWay {
+        requireLeadership();
         if (restores.get() > 0) {
             throw new Brake.GaveWay("a restore needed a snapshot first");
         }
@@ -216,13 +220,13 @@ public final class Keeper implements SnapshotSupply {
         }
     }
 
-    private void needLead() throws Ended {
+    private void requireLeadership() throws ShuttingDown {
         if (!leads.getAsBoolean() || Thread.currentThread().isInterrupted()) {
-            throw new Ended();
+            throw new ShuttingDown();
         }
     }
 
-    private Set<String> inUse() {
+    private Set<String> snapshotsInUse() {
         return context.open().get().stream()
                 .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
                 .map(Action.SendSnapshot::fileName)
@@ -230,8 +234,8 @@ public final class Keeper implements SnapshotSupply {
     }
 
     @Override
-    public ScheduleState state(ClusterName cluster) {
-        return Objects.requireNonNull(clusters.get(cluster)).known().state();
+    public ScheduleState scheduleState(ClusterName cluster) {
+        return Objects.requireNonNull(clusters.get(cluster)).known().scheduleState();
     }
 
     @Override

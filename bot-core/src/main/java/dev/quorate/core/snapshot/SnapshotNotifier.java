@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.port.SnapshotFolder;
@@ -13,23 +13,23 @@ import org.slf4j.LoggerFactory;
 
 /// Tells a cluster's rooms once that something is wrong with its snapshots, and once that it is resolved. What is
 /// also a finding is left to the watch, if the cluster has one.
-final class Told {
-    private static final Logger LOG = LoggerFactory.getLogger(Told.class);
+final class SnapshotNotifier {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotNotifier.class);
     private static final String DIFFER = "DIFFER";
     private static final String SUSPENDED = "SUSPENDED";
 
-    private final KnownSnapshots known;
-    private final BackupText text;
+    private final SnapshotIndex known;
+    private final SnapshotNoticeText text;
     private final boolean isWatched;
     private final Consumer<String> rooms;
-    private final Set<String> told;
+    private final Set<String> toldKeys;
 
-    Told(KnownSnapshots known, Schedule schedule, boolean isWatched, Consumer<String> rooms) {
+    SnapshotNotifier(SnapshotIndex known, SnapshotSchedule schedule, boolean isWatched, Consumer<String> rooms) {
         this.known = known;
         this.isWatched = isWatched;
         this.rooms = rooms;
-        text = new BackupText(known, known.ports(), schedule);
-        told = new TreeSet<>(known.ports().folder().recall(SnapshotFolder.Memo.TOLD));
+        text = new SnapshotNoticeText(known, known.ports(), schedule);
+        toldKeys = new TreeSet<>(known.ports().folder().recall(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
         for (var fault : ScheduleState.Fault.values()) {
             var start = fault == ScheduleState.Fault.COPY
@@ -37,41 +37,41 @@ final class Told {
                     : Optional.of("");
             known.setFault(
                     fault,
-                    start.filter(_ -> told.contains(key(fault)))
+                    start.filter(_ -> toldKeys.contains(faultKey(fault)))
                             .map(words -> words + "it failed before my restart, and has not worked since"));
         }
     }
 
-    BackupText text() {
+    SnapshotNoticeText text() {
         return text;
     }
 
-    synchronized void fault(ScheduleState.Fault fault, String why) {
+    synchronized void reportFault(ScheduleState.Fault fault, String why) {
         known.setFault(fault, Optional.of(why));
-        if (!told.contains(key(fault))) {
-            sayUnlessWatched(text.fault(fault, why));
-            told.add(key(fault));
-            keep();
+        if (!toldKeys.contains(faultKey(fault))) {
+            sayUnlessWatched(text.describeFault(fault, why));
+            toldKeys.add(faultKey(fault));
+            saveToldKeys();
         }
     }
 
     /// This is news even to those who know that restore tests fail, since they now have to switch them on again.
-    synchronized void suspended(String why) {
-        if (told.add(SUSPENDED)) {
-            told.remove(key(ScheduleState.Fault.RESTORE_TEST));
+    synchronized void reportSuspended(String why) {
+        if (toldKeys.add(SUSPENDED)) {
+            toldKeys.remove(faultKey(ScheduleState.Fault.RESTORE_TEST));
         }
-        fault(ScheduleState.Fault.RESTORE_TEST, why);
+        reportFault(ScheduleState.Fault.RESTORE_TEST, why);
     }
 
-    synchronized void recovered(ScheduleState.Fault fault, String words) {
+    synchronized void reportRecovery(ScheduleState.Fault fault, String words) {
         known.setFault(fault, Optional.empty());
         if (fault == ScheduleState.Fault.RESTORE_TEST) {
-            told.remove(SUSPENDED);
+            toldKeys.remove(SUSPENDED);
         }
-        if (told.contains(key(fault))) {
+        if (toldKeys.contains(faultKey(fault))) {
             sayUnlessWatched(words);
-            told.remove(key(fault));
-            keep();
+            toldKeys.remove(faultKey(fault));
+            saveToldKeys();
         }
     }
 
@@ -79,11 +79,11 @@ final class Told {
         if (isWatched) {
             LOG.warn("{}", words.replace('\n', ' '));
         } else {
-            say(words);
+            tellRooms(words);
         }
     }
 
-    private static String key(ScheduleState.Fault fault) {
+    private static String faultKey(ScheduleState.Fault fault) {
         return switch (fault) {
             case LATE -> "MISSED";
             case COPY -> "COPY";
@@ -92,47 +92,47 @@ final class Told {
         };
     }
 
-    void compared(MajorityCheck.Candidate source) {
+    void reportAgreement(SnapshotSourceChooser.Candidate source) {
         if (source.agreement().agreeing() == source.agreement().voters()) {
-            clear(DIFFER, text.agreeing());
+            tellResolved(DIFFER, text.membersAgree());
         } else if (!source.differing().isEmpty() && !isWatched) {
-            raise(DIFFER, text.differing(source));
+            tellOnce(DIFFER, text.membersDiffer(source));
         }
     }
 
     synchronized boolean hasTold(String key) {
-        return told.contains(key);
+        return toldKeys.contains(key);
     }
 
-    void raise(String key, String words) {
-        raiseAll(List.of(key), words);
+    void tellOnce(String key, String words) {
+        tellOnceForAll(List.of(key), words);
     }
 
-    synchronized void raiseAll(List<String> keys, String words) {
-        if (!told.containsAll(keys)) {
-            say(words);
-            told.addAll(keys);
-            keep();
+    synchronized void tellOnceForAll(List<String> keys, String words) {
+        if (!toldKeys.containsAll(keys)) {
+            tellRooms(words);
+            toldKeys.addAll(keys);
+            saveToldKeys();
         }
     }
 
-    synchronized void clear(String key, String words) {
-        if (told.contains(key)) {
-            say(words);
-            told.remove(key);
-            keep();
+    synchronized void tellResolved(String key, String words) {
+        if (toldKeys.contains(key)) {
+            tellRooms(words);
+            toldKeys.remove(key);
+            saveToldKeys();
         }
     }
 
-    void say(String words) {
+    void tellRooms(String words) {
         LOG.warn("{}", words.replace('\n', ' '));
         rooms.accept(words);
     }
 
-    private void keep() {
+    private void saveToldKeys() {
         var folder = known.ports().folder();
         try {
-            folder.remember(SnapshotFolder.Memo.TOLD, told);
+            folder.remember(SnapshotFolder.Memo.TOLD, toldKeys);
         } catch (IOException e) {
             LOG.warn("a restart will repeat what I said of {}", folder.path(), e);
         }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
@@ -17,33 +17,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds the snapshot that a restore names: among the bot's own, as another tool's file, or in the off-site storage.
-final class Supply {
-    private static final Logger LOG = LoggerFactory.getLogger(Supply.class);
+final class SnapshotFetcher {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
     private static final int MOST_NAMED = 5;
     /// How long a restore waits for a listing or a count that it can do without.
-    private static final Duration GLANCE = Duration.ofSeconds(10);
-    private static final SnapshotSupply.Result READY = new SnapshotSupply.Ready(List.of());
+    private static final Duration BRIEFLY = Duration.ofSeconds(10);
+    private static final SnapshotProvider.Result READY = new SnapshotProvider.Ready(List.of());
 
-    private final KnownSnapshots known;
-    private final Backups ports;
-    private final PlaceCalls calls;
+    private final SnapshotIndex known;
+    private final SnapshotPorts ports;
+    private final OffSiteCaller calls;
     private final Brake cancel;
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
 
-    Supply(KnownSnapshots known, Executor threads, Brake cancel) {
+    SnapshotFetcher(SnapshotIndex known, Executor threads, Brake cancel) {
         this.known = known;
         this.cancel = cancel;
         ports = known.ports();
-        calls = new PlaceCalls(threads, known.clock());
+        calls = new OffSiteCaller(threads, known.clock());
     }
 
-    SnapshotSupply.Result obtain(String word, Consumer<String> meanwhile) {
+    SnapshotProvider.Result obtain(String word, Consumer<String> meanwhile) {
         try {
             countNewest();
-            return word.equalsIgnoreCase("latest") ? latest(meanwhile) : named(word, meanwhile);
+            return word.equalsIgnoreCase("latest") ? obtainLatest(meanwhile) : obtainByName(word, meanwhile);
         } catch (IOException e) {
             return refusal(
-                    "I cannot get the snapshot `" + word + "`: " + Causes.clause(e) + ".",
+                    "I cannot get the snapshot `" + word + "`: " + IoErrorText.describe(e) + ".",
                     "Repair that and ask again. `snapshots` lists those that I have here.");
         }
     }
@@ -51,20 +51,20 @@ final class Supply {
     /// A plan may just have saved the emptied cluster.
     private void countNewest() {
         try {
-            known.countKeys(2, briefly());
+            known.countKeys(2, withShortDeadline());
         } catch (IOException e) {
-            LOG.warn("the keys of a snapshot were not counted: {}", Causes.clause(e));
+            LOG.warn("the keys of a snapshot were not counted: {}", IoErrorText.describe(e));
         }
     }
 
-    private SnapshotSupply.Result latest(Consumer<String> meanwhile) throws IOException {
+    private SnapshotProvider.Result obtainLatest(Consumer<String> meanwhile) throws IOException {
         if (ports.offSiteStorage().isEmpty()) {
             return READY;
         }
         var storage = ports.offSiteStorage().get();
         var hasOwn = known.catalog().latestOnDisk().isPresent();
         try {
-            known.list(calls, hasOwn ? GLANCE : PlaceCalls.SHORT, cancel);
+            known.listOffSite(calls, hasOwn ? BRIEFLY : OffSiteCaller.SHORT, cancel);
             var catalog = known.catalog();
             var away = catalog.latest()
                     .or(() -> catalog.all().stream().findFirst())
@@ -75,23 +75,23 @@ final class Supply {
             return READY;
         } catch (IOException e) {
             if (hasOwn) {
-                return new SnapshotSupply.Ready(List.of("WARNING: " + storage.name()
-                        + " may have a better snapshot than this one. I got none from there: " + Causes.clause(e)
+                return new SnapshotProvider.Ready(List.of("WARNING: " + storage.name()
+                        + " may have a better snapshot than this one. I got none from there: " + IoErrorText.describe(e)
                         + "."));
             }
-            if (known.offSite().all().size() < 2 || !storage.canOpen()) {
+            if (known.offSiteCatalog().all().size() < 2 || !storage.canOpen()) {
                 throw e;
             }
             return refusal(
-                    "I cannot get the latest snapshot from " + storage.name() + ": " + Causes.clause(e) + ".",
-                    newestCopies() + " Repair that and ask again, or name an older one.");
+                    "I cannot get the latest snapshot from " + storage.name() + ": " + IoErrorText.describe(e) + ".",
+                    describeNewestCopies() + " Repair that and ask again, or name an older one.");
         }
     }
 
     /// A snapshot on the bot's disk needs no off-site storage, which may be down with the cluster.
-    private SnapshotSupply.Result named(String name, Consumer<String> meanwhile) throws IOException {
+    private SnapshotProvider.Result obtainByName(String name, Consumer<String> meanwhile) throws IOException {
         var storage = ports.offSiteStorage();
-        var file = ports.named(name);
+        var file = ports.findSnapshot(name);
         if (file.filter(one -> !one.is(Proof.Kind.DAMAGED) || one.copy().isEmpty())
                 .isPresent()) {
             return READY;
@@ -102,8 +102,8 @@ final class Supply {
         if (isAdopted || storage.isEmpty()) {
             return READY;
         }
-        var copies = known.list(calls, PlaceCalls.SHORT, cancel);
-        var copy = known.offSite().named(name);
+        var copies = known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
+        var copy = known.offSiteCatalog().named(name);
         if (copy.isPresent()) {
             var more = known.catalog().named(name).orElse(copy.get()).provenance();
             fetch(copy.get().with(copy.get().provenance().completedBy(more)), meanwhile);
@@ -112,13 +112,13 @@ final class Supply {
                     "There is no usable snapshot `" + name + "` in "
                             + ports.folder().path() + " or in "
                             + storage.get().name() + ".",
-                    newestCopies() + " Ask again with one of these names, or with `latest`.");
+                    describeNewestCopies() + " Ask again with one of these names, or with `latest`.");
         }
         return READY;
     }
 
-    private String newestCopies() {
-        return known.offSite().all().stream()
+    private String describeNewestCopies() {
+        return known.offSiteCatalog().all().stream()
                 .limit(MOST_NAMED)
                 .map(one -> one.fileName()
                         + (one.is(Proof.Kind.DAMAGED) ? " (damaged)" : " (revision " + one.revision() + ")"))
@@ -131,39 +131,39 @@ final class Supply {
         if (!storage.canOpen()) {
             throw new IOException("I have only the public key. Set `key-file` under `copy-to`, and reload me");
         }
-        ports.needRoom(copy.bytes());
+        ports.requireSpace(copy.bytes());
         if (!fetching.add(name)) {
             throw new IOException("I am still fetching " + name + " for an earlier request");
         }
         try {
             meanwhile.accept("I am fetching `" + name + "` (" + Math.ceilDiv(copy.bytes(), 1 << 20) + " MiB) from "
                     + storage.name() + ". The plan follows.");
-            calls.call(PlaceCalls.toTransfer(copy), cancel, watched -> {
+            calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
                     ports.folder()
-                            .receive(copy.with(copy.provenance().fetched()), bytes, ports.keepingRoom(0, watched));
+                            .receive(copy.with(copy.provenance().fetched()), bytes, ports.cancelIfDiskLow(0, watched));
                 }
                 return true;
             });
         } catch (SecondPlace.DamagedCopy e) {
-            known.noteDamagedCopy(name, Causes.clause(e));
-            throw new IOException("the copy of " + name + " is damaged: " + Causes.clause(e), e);
+            known.noteDamagedCopy(name, IoErrorText.describe(e));
+            throw new IOException("the copy of " + name + " is damaged: " + IoErrorText.describe(e), e);
         } finally {
             fetching.remove(name);
         }
         LOG.info("fetched {} from {}", name, storage.name());
         try {
-            for (var file : ports.named(name).stream().toList()) {
-                known.countKeys(file, briefly());
+            for (var file : ports.findSnapshot(name).stream().toList()) {
+                known.countKeys(file, withShortDeadline());
             }
         } catch (IOException e) {
-            LOG.info("the number of keys in {} is that of its note: {}", name, Causes.clause(e));
+            LOG.info("the number of keys in {} is that of its note: {}", name, IoErrorText.describe(e));
         }
     }
 
     /// Millions of keys take minutes to count, and a restore does not wait for that.
-    private Brake briefly() {
-        var end = known.clock().elapsed().plus(GLANCE);
+    private Brake withShortDeadline() {
+        var end = known.clock().elapsed().plus(BRIEFLY);
         return () -> {
             cancel.check();
             if (known.clock().elapsed().compareTo(end) > 0) {
@@ -172,8 +172,8 @@ final class Supply {
         };
     }
 
-    private SnapshotSupply.Result refusal(String why, String instead) {
-        return new SnapshotSupply.Failed(
+    private SnapshotProvider.Result refusal(String why, String instead) {
+        return new SnapshotProvider.Failed(
                 new Refusal("I did not plan to restore " + ports.cluster() + ".", why, instead));
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
@@ -23,19 +23,19 @@ import org.slf4j.LoggerFactory;
 
 /// Takes, tests and deletes one cluster's snapshots on the bot's own disk. The files are the state: after a restart
 /// it goes on from them. It never calls the off-site storage.
-final class Upkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
+final class LocalSnapshotJob {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalSnapshotJob.class);
     private static final String DAMAGED = "DAMAGED";
     /// A snapshot that has not failed may wait this long for its turn and its transfer.
     private static final Duration BUSY = Duration.ofMinutes(30);
 
-    private final KnownSnapshots known;
-    private final Backups ports;
-    private final Schedule schedule;
+    private final SnapshotIndex known;
+    private final SnapshotPorts ports;
+    private final SnapshotSchedule schedule;
     private final Clock clock;
     private final Supplier<Set<String>> inUse;
-    private final Told notifier;
-    private final Taking taker;
+    private final SnapshotNotifier notifier;
+    private final ScheduledSnapshotTaker taker;
     private volatile Duration next;
     private volatile Duration due;
     private Optional<Duration> failingSince = Optional.empty();
@@ -43,14 +43,15 @@ final class Upkeep {
     /// The time of the snapshot that was last read again.
     private Instant reread = Instant.MAX;
 
-    Upkeep(KnownSnapshots known, Schedule schedule, Supplier<Set<String>> inUse, Told notifier) {
+    LocalSnapshotJob(
+            SnapshotIndex known, SnapshotSchedule schedule, Supplier<Set<String>> inUse, SnapshotNotifier notifier) {
         this.known = known;
         this.schedule = schedule;
         this.inUse = inUse;
         this.notifier = notifier;
         ports = known.ports();
         clock = known.clock();
-        taker = new Taking(known, notifier);
+        taker = new ScheduledSnapshotTaker(known, notifier);
         next = clock.elapsed();
         due = clock.elapsed();
     }
@@ -63,43 +64,43 @@ final class Upkeep {
     void tellIfOverdue(Duration busySince) {
         var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
         if (late.compareTo(BUSY) > 0) {
-            notifier.fault(
+            notifier.reportFault(
                     ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
         }
     }
 
     /// Takes and tests one snapshot at most, so that no cluster's backlog delays the others.
-    void tend(Brake cancel) {
-        next = clock.elapsed().plus(schedule.retry());
-        var isNew = !untilDue().isPositive() && take(cancel);
+    void runPass(Brake cancel) {
+        next = clock.elapsed().plus(schedule.retryDelay());
+        var isNew = !untilDue().isPositive() && takeSnapshot(cancel);
         due = clock.elapsed().plus(untilDue());
-        var pause = schedule.poll();
+        var pause = schedule.pollInterval();
         try {
             cancel.check();
             known.renumber();
-            if (prove(cancel)) {
+            if (verifyNewest(cancel)) {
                 pause = Duration.ZERO;
             }
             if (isNew) {
                 rereadOne(cancel);
             }
-            hold();
+            recordHolds();
             prune(cancel);
-            notifier.recovered(ScheduleState.Fault.FOLDER, notifier.text().kept());
+            notifier.reportRecovery(ScheduleState.Fault.FOLDER, notifier.text().folderWorks());
         } catch (Brake.GaveWay e) {
             LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
         } catch (IOException e) {
-            pause = schedule.retry();
-            notifier.fault(ScheduleState.Fault.FOLDER, Causes.clause(e));
+            pause = schedule.retryDelay();
+            notifier.reportFault(ScheduleState.Fault.FOLDER, IoErrorText.describe(e));
         }
         next = failingSince.isPresent()
-                ? clock.elapsed().plus(schedule.retry())
+                ? clock.elapsed().plus(schedule.retryDelay())
                 : Collections.min(List.of(clock.elapsed().plus(pause), due));
     }
 
     /// A date in the future must not stop the schedule.
     private Duration untilDue() {
-        return known.onDisk().all().stream()
+        return known.diskCatalog().all().stream()
                 .filter(Snapshot::isScheduled)
                 .findFirst()
                 .filter(last -> !last.isDatedAfter(clock.now()))
@@ -107,80 +108,81 @@ final class Upkeep {
                 .orElse(Duration.ZERO);
     }
 
-    private boolean take(Brake cancel) {
+    private boolean takeSnapshot(Brake cancel) {
         var began = clock.elapsed();
         try {
             cancel.check();
             if (!isSwept) {
-                ports.folder().sweep(ports.prefix());
+                ports.folder().sweep(ports.scheduledPrefix());
                 isSwept = true;
             }
             var taken = taker.take(cancel);
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             due = clock.elapsed().plus(schedule.every());
-            notifier.recovered(ScheduleState.Fault.LATE, notifier.text().taken(taken));
+            notifier.reportRecovery(ScheduleState.Fault.LATE, notifier.text().backOnSchedule(taken));
             return true;
         } catch (IOException e) {
-            LOG.info("no snapshot of {} yet: {}", ports.cluster(), Causes.clause(e));
+            LOG.info("no snapshot of {} yet: {}", ports.cluster(), IoErrorText.describe(e));
             failingSince = failingSince.or(() -> Optional.of(began));
             // A bot that was down has been late for long, and its restarts must not put off the word for ever.
             var late = Collections.max(
                     List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
-            if (late.compareTo(schedule.grace()) >= 0 && !(e instanceof Keeper.Ended)) {
-                notifier.fault(ScheduleState.Fault.LATE, Causes.clause(e));
+            if (late.compareTo(schedule.gracePeriod()) >= 0 && !(e instanceof SnapshotScheduler.ShuttingDown)) {
+                notifier.reportFault(ScheduleState.Fault.LATE, IoErrorText.describe(e));
             }
             return false;
         }
     }
 
     /// Tests the newest snapshot that has no test result. Returns whether more are waiting.
-    private boolean prove(Brake cancel) throws IOException {
+    private boolean verifyNewest(Brake cancel) throws IOException {
         for (var name : ports.folder().broken()) {
-            notifier.raise("broken " + name, notifier.text().damaged(name, "its size has changed"));
+            notifier.tellOnce("broken " + name, notifier.text().snapshotDamaged(name, "its size has changed"));
         }
-        for (var snapshot : known.onDisk().sound().toList()) {
+        for (var snapshot : known.diskCatalog().sound().toList()) {
             if (ports.folder().hasChanged(snapshot)) {
                 reread(snapshot, cancel);
             }
         }
-        var verifier = new Proving(ports, clock);
-        verifier.suspension().ifPresent(notifier::suspended);
-        var all = known.onDisk().all();
+        var verifier = new SnapshotVerifier(ports, clock);
+        verifier.whySuspended().ifPresent(notifier::reportSuspended);
+        var all = known.diskCatalog().all();
         var waiting = all.stream().filter(one -> one.proof().isEmpty()).toList();
         if (waiting.isEmpty()) {
             return false;
         }
         var snapshot = waiting.getFirst();
-        var verdict = verifier.of(snapshot, cancel);
-        note(snapshot, verdict.proof());
+        var verdict = verifier.verify(snapshot, cancel);
+        recordResult(snapshot, verdict.proof());
         known.setFault(ScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
-        verdict.hindrance().ifPresent(why -> notifier.fault(ScheduleState.Fault.RESTORE_TEST, why));
+        verdict.hindrance().ifPresent(why -> notifier.reportFault(ScheduleState.Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
-            notifier.recovered(ScheduleState.Fault.RESTORE_TEST, notifier.text().drilled(snapshot));
+            notifier.reportRecovery(
+                    ScheduleState.Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
-            notifier.clear(DAMAGED, notifier.text().sound(snapshot, verdict.proof()));
+            notifier.tellResolved(DAMAGED, notifier.text().snapshotIsGood(snapshot, verdict.proof()));
         }
         return waiting.size() > 1;
     }
 
-    private void note(Snapshot snapshot, Proof proof) throws IOException {
-        known.update(snapshot, noted -> noted.with(proof));
+    private void recordResult(Snapshot snapshot, Proof proof) throws IOException {
+        known.updateMetadata(snapshot, noted -> noted.with(proof));
         LOG.info("{} {}: {}", proof.kind().word(), snapshot.path(), proof.detail());
         if (proof.kind() == Proof.Kind.DAMAGED) {
-            notifier.raise(DAMAGED, notifier.text().damaged(snapshot.fileName(), proof.detail()));
+            notifier.tellOnce(DAMAGED, notifier.text().snapshotDamaged(snapshot.fileName(), proof.detail()));
         }
     }
 
     /// Any thread may call it.
     void noteDamage(Snapshot snapshot, String why) throws IOException {
-        note(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), why));
+        recordResult(snapshot, new Proof(Proof.Kind.DAMAGED, clock.now(), why));
     }
 
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
     private void rereadOne(Brake cancel) throws IOException {
-        var older = known.onDisk()
+        var older = known.diskCatalog()
                 .sound()
                 .skip(1)
                 .sorted(Comparator.comparing(Snapshot::at))
@@ -200,12 +202,12 @@ final class Upkeep {
         if (damage.isPresent()) {
             noteDamage(snapshot, damage.get());
         } else {
-            known.update(snapshot, UnaryOperator.identity());
+            known.updateMetadata(snapshot, UnaryOperator.identity());
         }
     }
 
     /// Writes down what the catalog has found, before the snapshots that show it are deleted.
-    private void hold() throws IOException {
+    private void recordHolds() throws IOException {
         var catalog = known.catalog();
         var losses = new HashSet<Provenance.KeysLost>();
         for (var file : ports.folder().snapshots().reversed()) {
@@ -213,7 +215,7 @@ final class Upkeep {
             if (file.provenance().completedBy(found.provenance()).equals(file.provenance())) {
                 continue;
             }
-            known.update(file, noted -> noted.completedBy(found.provenance()));
+            known.updateMetadata(file, noted -> noted.completedBy(found.provenance()));
             var isNewHold = file.provenance().held().isEmpty()
                     && found.provenance().held().isPresent();
             if (isNewHold
@@ -221,17 +223,17 @@ final class Upkeep {
                             .keysLost()
                             .map(losses::add)
                             .orElse(file.provenance().maker() != Provenance.Maker.PLAN)) {
-                notifier.say(notifier.text().held(found));
+                notifier.tellRooms(notifier.text().snapshotHeld(found));
             }
         }
     }
 
     /// What the off-site storage says can keep a file here, but never make it go.
     private void prune(Brake cancel) throws IOException {
-        var onDisk = known.onDisk();
+        var onDisk = known.diskCatalog();
         var retention = new Retention(schedule.keep(), one -> one.isScheduled() && onDisk.isOnDisk(one), inUse.get());
-        var expiredHere = retention.expired(onDisk);
-        var expiredEverywhere = retention.expired(known.catalog());
+        var expiredHere = retention.findExpired(onDisk);
+        var expiredEverywhere = retention.findExpired(known.catalog());
         for (var file : onDisk.all()) {
             if (expiredHere.contains(file.fileName()) && expiredEverywhere.contains(file.fileName())) {
                 cancel.check();

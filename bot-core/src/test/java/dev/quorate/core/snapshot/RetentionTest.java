@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,7 +72,8 @@ final class RetentionTest {
 
     private void prune(String... inUse) {
         var catalog = catalog();
-        var expired = new Retention(KeepPolicy.last(2), Snapshot::isScheduled, Set.of(inUse)).expired(catalog);
+        var expired =
+                new Retention(RetentionPolicy.keepLast(2), Snapshot::isScheduled, Set.of(inUse)).findExpired(catalog);
         folder.clear();
         catalog.all().stream().filter(one -> !expired.contains(one.fileName())).forEach(folder::add);
     }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 ///
 /// - `isOwn`: whether this bot's schedule took it
 /// - `inUse`: the paths that open plans name
-record Retention(KeepPolicy keep, Predicate<Snapshot> isOwn, Set<String> inUse) {
+record Retention(RetentionPolicy keep, Predicate<Snapshot> isOwn, Set<String> inUse) {
     /// Returns the file names of the own snapshots that nothing needs.
-    Set<String> expired(SnapshotCatalog catalog) {
+    Set<String> findExpired(SnapshotCatalog catalog) {
         var own = catalog.all().stream().filter(isOwn).toList();
         var needed = new HashSet<>(keep.select(own));
         // Damaged or empty snapshots, and those of a stranger, push out no others.
@@ -27,9 +27,9 @@ record Retention(KeepPolicy keep, Predicate<Snapshot> isOwn, Set<String> inUse) 
         var sound = catalog.sound().filter(one -> !one.isOfAnotherTool()).toList();
         Stream.of(
                         catalog.lastAgreed(),
-                        first(sound, one -> one.is(Proof.Kind.RESTORED)),
-                        first(sound, one -> one.proof().isPresent()),
-                        first(sound, one -> one.copy().isPresent()),
+                        findFirst(sound, one -> one.is(Proof.Kind.RESTORED)),
+                        findFirst(sound, one -> one.proof().isPresent()),
+                        findFirst(sound, one -> one.copy().isPresent()),
                         // Of equals this is the first, which is the newest.
                         sound.stream().max(Comparator.comparingLong(Snapshot::revision)))
                 .flatMap(Optional::stream)
@@ -42,7 +42,7 @@ record Retention(KeepPolicy keep, Predicate<Snapshot> isOwn, Set<String> inUse) 
                 .collect(Collectors.toSet());
     }
 
-    private static Optional<Snapshot> first(List<Snapshot> snapshots, Predicate<Snapshot> wanted) {
+    private static Optional<Snapshot> findFirst(List<Snapshot> snapshots, Predicate<Snapshot> wanted) {
         return snapshots.stream().filter(wanted).findFirst();
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Snapshot;
 import java.time.DayOfWeek;
@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /// Which scheduled snapshots stay: the `last` ones, and the newest of each of so many hours, days, weeks, months and
 /// years. Only periods with a snapshot count, so nothing expires while none is taken. Periods are in UTC, and a week
 /// begins on Monday. One snapshot may serve several tiers.
-public record KeepPolicy(int last, int hourly, int daily, int weekly, int monthly, int yearly) {
+public record RetentionPolicy(int last, int hourly, int daily, int weekly, int monthly, int yearly) {
 
-    public static KeepPolicy last(int count) {
-        return new KeepPolicy(count, 0, 0, 0, 0, 0);
+    public static RetentionPolicy keepLast(int count) {
+        return new RetentionPolicy(count, 0, 0, 0, 0, 0);
     }
 
     /// Returns those that stay, in the same order, and always the first. The order is trusted over the dates: a wrong
@@ -40,12 +40,12 @@ public record KeepPolicy(int last, int hourly, int daily, int weekly, int monthl
     }
 
     /// The most snapshots that `select` returns.
-    public int most() {
+    public int maxSnapshots() {
         return last + hourly + daily + weekly + monthly + yearly;
     }
 
     /// How old the oldest snapshot gets before it expires, if one is taken `every` so often.
-    public Duration reach(Duration every) {
+    public Duration maxAge(Duration every) {
         var reach = every.multipliedBy(last);
         for (var tier : tiers()) {
             if (tier.count() > 0) {
@@ -59,7 +59,7 @@ public record KeepPolicy(int last, int hourly, int daily, int weekly, int monthl
     }
 
     /// Returns `the last 4, 7 daily, 4 weekly`.
-    public String words() {
+    public String describe() {
         return Stream.concat(
                         Stream.of("the last " + last).filter(_ -> last > 0),
                         tiers().stream().filter(tier -> tier.count() > 0).map(tier -> tier.count() + " " + tier.word()))

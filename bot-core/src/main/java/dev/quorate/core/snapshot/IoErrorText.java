@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.notice.Escaped;
 import java.io.IOException;
@@ -8,13 +8,13 @@ import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
 /// Describes failures of files and networks for people.
-public final class Causes {
+public final class IoErrorText {
     private static final int LONGEST = 400;
 
-    private Causes() {}
+    private IoErrorText() {}
 
     /// Returns one short line, without a final period.
-    public static String clause(IOException failure) {
+    public static String describe(IOException failure) {
         var text = failure instanceof FileSystemException file
                 ? "I cannot use " + file.getFile() + ": " + reason(file)
                 : Objects.requireNonNullElse(

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Lineage;
@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 
 /// Gathers what one cluster's catalog is made from. Taking, copying and restores share it, each on its own thread,
 /// and no lock is held while the off-site storage is called.
-final class KnownSnapshots {
-    private final Backups ports;
+final class SnapshotIndex {
+    private final SnapshotPorts ports;
     private final Clock clock;
     private final Supplier<Lineage> lineage;
     private final Map<ScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ final class KnownSnapshots {
     /// Holds for one version of a copy.
     private record Damage(String version, Proof proof) {}
 
-    KnownSnapshots(Backups ports, Clock clock, Supplier<Lineage> lineage) {
+    SnapshotIndex(SnapshotPorts ports, Clock clock, Supplier<Lineage> lineage) {
         this.ports = ports;
         this.clock = clock;
         this.lineage = lineage;
@@ -54,7 +54,7 @@ final class KnownSnapshots {
         return files().stream().map(Snapshot::fileName).collect(Collectors.toSet());
     }
 
-    Backups ports() {
+    SnapshotPorts ports() {
         return ports;
     }
 
@@ -71,7 +71,7 @@ final class KnownSnapshots {
         return lineage.get();
     }
 
-    ScheduleState state() {
+    ScheduleState scheduleState() {
         return new ScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
     }
 
@@ -84,23 +84,23 @@ final class KnownSnapshots {
     }
 
     /// For what must also work while the audit record cannot be read.
-    SnapshotCatalog withoutRecord() {
+    SnapshotCatalog catalogWithoutRecord() {
         return new SnapshotCatalog(files(), offSite, Lineage.UNKNOWN, clock.now());
     }
 
     /// As it would be without the off-site storage.
-    SnapshotCatalog onDisk() {
+    SnapshotCatalog diskCatalog() {
         return new SnapshotCatalog(files(), Optional.empty(), Lineage.UNKNOWN, clock.now());
     }
 
     /// As it would be without the bot's disk.
-    SnapshotCatalog offSite() {
+    SnapshotCatalog offSiteCatalog() {
         return new SnapshotCatalog(List.of(), offSite, lineage(), clock.now());
     }
 
     /// Changes the note as it is now, if the file is still there.
-    synchronized void update(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
-        var now = ports.named(snapshot.fileName());
+    synchronized void updateMetadata(Snapshot snapshot, UnaryOperator<Provenance> change) throws IOException {
+        var now = ports.findSnapshot(snapshot.fileName());
         if (now.isPresent()) {
             ports.folder().note(now.get().with(change.apply(now.get().provenance())));
             notesWritten.incrementAndGet();
@@ -126,19 +126,19 @@ final class KnownSnapshots {
         cancel.check();
         var count = ports.tester().keys(file, cancel);
         if (count.isPresent()) {
-            update(file, noted -> noted.counted(count.get()));
+            updateMetadata(file, noted -> noted.counted(count.get()));
         } else {
             uncountable.add(file.sha256());
         }
     }
 
-    List<SecondPlace.Listed> list(PlaceCalls calls, Duration within, Brake cancel) throws IOException {
+    List<SecondPlace.Listed> listOffSite(OffSiteCaller calls, Duration within, Brake cancel) throws IOException {
         var storage = ports.storage();
         var own = fileNames();
         var found = calls.call(within, cancel, watched -> storage.list(own, watched));
         listed = found;
         renumber();
-        publish();
+        publishListing();
         return found;
     }
 
@@ -173,13 +173,13 @@ final class KnownSnapshots {
             number = Math.max(number + 1, file.number());
             var sequence = new Provenance.Sequence(series.get(), number);
             if (number != file.number()) {
-                update(file, noted -> noted.numbered(sequence));
+                updateMetadata(file, noted -> noted.numbered(sequence));
             }
         }
     }
 
     /// For a snapshot that was just taken. Its number follows the files, and the last of those may have been lost.
-    Provenance afterAllCopies(Provenance noted) {
+    Provenance numberAfterCopies(Provenance noted) {
         var last = listed.stream()
                 .mapToLong(copy -> copy.snapshot().number())
                 .max()
@@ -203,30 +203,30 @@ final class KnownSnapshots {
     void noteDamagedCopy(String fileName, String why) {
         listed.stream()
                 .filter(copy -> copy.snapshot().fileName().equals(fileName))
-                .forEach(copy -> damagedCopies.put(fileName, new Damage(copy.version(), damaged(why))));
-        publish();
+                .forEach(copy -> damagedCopies.put(fileName, new Damage(copy.version(), damageResult(why))));
+        publishListing();
     }
 
-    private synchronized void publish() {
+    private synchronized void publishListing() {
         offSite = Optional.of(new ScheduleState.OffSite(
                 ports.storage().name(),
                 clock.now(),
-                listed.stream().map(this::judged).toList()));
+                listed.stream().map(this::withKnownDamage).toList()));
     }
 
-    private Snapshot judged(SecondPlace.Listed copy) {
+    private Snapshot withKnownDamage(SecondPlace.Listed copy) {
         var noted = copy.snapshot();
         return Optional.ofNullable(damagedCopies.get(noted.fileName()))
                 .filter(damage -> damage.version().equals(copy.version()))
                 .map(Damage::proof)
                 .or(() -> copy.storedBytes() < noted.bytes()
-                        ? Optional.of(damaged("it is shorter than its note says"))
+                        ? Optional.of(damageResult("it is shorter than its note says"))
                         : Optional.empty())
                 .map(proof -> noted.with(noted.provenance().with(proof)))
                 .orElse(noted);
     }
 
-    private Proof damaged(String why) {
+    private Proof damageResult(String why) {
         return new Proof(Proof.Kind.DAMAGED, clock.now(), why);
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /// Runs the restore test of a snapshot, and judges its result.
-record Proving(Backups ports, Clock clock) {
+record SnapshotVerifier(SnapshotPorts ports, Clock clock) {
     /// A restored member also has a log, in files of 64 MB.
     private static final long LOG_BYTES = 192L << 20;
 
@@ -25,54 +25,55 @@ record Proving(Backups ports, Clock clock) {
     /// `hindrance` is why a restore test that should have run did not, as a clause.
     record Verdict(Proof proof, Optional<String> hindrance) {}
 
-    Verdict of(Snapshot snapshot, Brake cancel) throws IOException {
+    Verdict verify(Snapshot snapshot, Brake cancel) throws IOException {
         var damage = ports.tester().damage(snapshot, cancel);
         if (damage.isPresent()) {
             return verdict(Proof.Kind.DAMAGED, damage.get());
         }
-        var suspended = suspension();
-        if (suspended.isPresent() || unfinished().contains(snapshot.fileName())) {
+        var suspended = whySuspended();
+        if (suspended.isPresent() || unfinishedTests().contains(snapshot.fileName())) {
             var why = suspended.isPresent() ? "restore tests are suspended" : "its restore test never ended";
-            return new Verdict(read(snapshot, why, cancel), suspended);
+            return new Verdict(readOnlyResult(snapshot, why, cancel), suspended);
         }
         try {
             return switch (restore(snapshot, cancel)) {
-                case RestoreDrill.Served served -> judged(snapshot, served, cancel);
+                case RestoreDrill.Served served -> judgeRestored(snapshot, served, cancel);
                 case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
-                case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, cancel), Optional.empty());
+                case RestoreDrill.NoProgram(var why) ->
+                    new Verdict(readOnlyResult(snapshot, why, cancel), Optional.empty());
             };
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
             cancel.check();
-            var why = Causes.clause(e);
-            return new Verdict(read(snapshot, why, cancel), Optional.of(why));
+            var why = IoErrorText.describe(e);
+            return new Verdict(readOnlyResult(snapshot, why, cancel), Optional.of(why));
         }
     }
 
     /// Says why no restore test is run any more, as a clause.
-    Optional<String> suspension() {
+    Optional<String> whySuspended() {
         return Optional.of(MOST_UNFINISHED
                         + " tests in a row ran out of memory or ended with me, so I run no more. Raise my memory"
                         + " limit, then delete "
                         + ports.folder().path().resolve(SnapshotFolder.Memo.UNFINISHED_TESTS.fileName()))
-                .filter(_ -> unfinished().size() >= MOST_UNFINISHED);
+                .filter(_ -> unfinishedTests().size() >= MOST_UNFINISHED);
     }
 
-    private Set<String> unfinished() {
+    private Set<String> unfinishedTests() {
         return ports.folder().recall(SnapshotFolder.Memo.UNFINISHED_TESTS);
     }
 
     /// The attempt is noted first, because the kernel may kill the bot along with the test.
     private RestoreDrill.Result restore(Snapshot snapshot, Brake cancel) throws IOException {
-        var before = unfinished();
+        var before = unfinishedTests();
         var begun = new HashSet<>(before);
         begun.add(snapshot.fileName());
         noteUnfinished(begun);
         try {
             long hashAt =
                     snapshot.provenance().hash().map(DataHash.Hashed::revision).orElse(0L);
-            var result = ports.tester().restore(snapshot, hashAt, new Room(snapshot.bytes(), cancel));
+            var result = ports.tester().restore(snapshot, hashAt, new DiskSpaceGuard(snapshot.bytes(), cancel));
             noteUnfinished(Set.of());
             return result;
         } catch (RestoreDrill.OutOfMemory e) {
@@ -96,13 +97,13 @@ record Proving(Backups ports, Clock clock) {
     }
 
     /// Retention needs the number of keys, to notice that somebody has deleted them.
-    private Proof read(Snapshot snapshot, String why, Brake cancel) throws IOException {
+    private Proof readOnlyResult(Snapshot snapshot, String why, Brake cancel) throws IOException {
         var keys = ports.tester().keys(snapshot, cancel);
-        return proof(
+        return toResult(
                 Proof.Kind.READ, why, keys.stream().mapToLong(KeyCount::keys).findFirst(), keys);
     }
 
-    private Proof proof(Proof.Kind kind, String detail, OptionalLong keys, Optional<KeyCount> inFile) {
+    private Proof toResult(Proof.Kind kind, String detail, OptionalLong keys, Optional<KeyCount> inFile) {
         return new Proof(
                 kind,
                 clock.now(),
@@ -112,7 +113,7 @@ record Proving(Backups ports, Clock clock) {
                 inFile.map(KeyCount::permanent).orElse(OptionalLong.empty()));
     }
 
-    private Verdict judged(Snapshot snapshot, RestoreDrill.Served served, Brake cancel) throws IOException {
+    private Verdict judgeRestored(Snapshot snapshot, RestoreDrill.Served served, Brake cancel) throws IOException {
         if (served.revision() < snapshot.revision()) {
             return verdict(
                     Proof.Kind.DAMAGED,
@@ -129,7 +130,7 @@ record Proving(Backups ports, Clock clock) {
                 : served.hash().isPresent() ? "hash not compared, because of a compaction" : "no hash to compare";
         var detail = "etcd " + served.version() + ", " + hash;
         var inFile = ports.tester().keys(snapshot, cancel);
-        return new Verdict(proof(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
+        return new Verdict(toResult(Proof.Kind.RESTORED, detail, served.keys(), inFile), Optional.empty());
     }
 
     private Verdict verdict(Proof.Kind kind, String detail) {
@@ -138,11 +139,11 @@ record Proving(Backups ports, Clock clock) {
 
     /// Demands space for the whole copy and for a repair's snapshot before the copy is made. From then on it demands
     /// only what a run needs.
-    private final class Room implements Brake {
+    private final class DiskSpaceGuard implements Brake {
         private final Brake cancel;
         private long wanted;
 
-        Room(long bytes, Brake cancel) {
+        DiskSpaceGuard(long bytes, Brake cancel) {
             this.cancel = cancel;
             wanted = 2 * bytes + LOG_BYTES;
         }
@@ -150,7 +151,7 @@ record Proving(Backups ports, Clock clock) {
         @Override
         public void check() throws IOException {
             cancel.check();
-            ports.needRoom(wanted);
+            ports.requireSpace(wanted);
             wanted = 0;
         }
     }

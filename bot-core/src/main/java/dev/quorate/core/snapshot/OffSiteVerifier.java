@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 
 /// Reads copies back from the off-site storage. That traffic may cost money, so it reads only a copy that has
 /// changed, those that a new bot depends on, and now and then one more in turn.
-final class CopyChecks {
-    private static final Logger LOG = LoggerFactory.getLogger(CopyChecks.class);
+final class OffSiteVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(OffSiteVerifier.class);
     private static final int SNAPSHOTS_PER_TURN = 24;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private final KnownSnapshots known;
-    private final PlaceCalls calls;
-    private final Told notifier;
+    private final SnapshotIndex known;
+    private final OffSiteCaller calls;
+    private final SnapshotNotifier notifier;
     private final Duration betweenTurns;
     private final Set<String> waiting = new LinkedHashSet<>();
     private Optional<Map<String, String>> versions = Optional.empty();
@@ -37,7 +37,7 @@ final class CopyChecks {
     /// Begins elsewhere after each restart.
     private long turn;
 
-    CopyChecks(KnownSnapshots known, Schedule schedule, PlaceCalls calls, Told notifier) {
+    OffSiteVerifier(SnapshotIndex known, SnapshotSchedule schedule, OffSiteCaller calls, SnapshotNotifier notifier) {
         this.known = known;
         this.calls = calls;
         this.notifier = notifier;
@@ -54,43 +54,43 @@ final class CopyChecks {
     }
 
     /// Reads one copy at most, and tells once of each that is known to be damaged.
-    void check(List<SecondPlace.Listed> listed, Brake cancel) throws Brake.GaveWay {
+    void verifyNext(List<SecondPlace.Listed> listed, Brake cancel) throws Brake.GaveWay {
         if (known.ports().storage().canOpen()) {
-            choose(listed);
+            queueCopies(listed);
             for (var name : waiting.stream().limit(1).toList()) {
-                for (var copy : known.offSite().named(name).stream().toList()) {
-                    read(copy, cancel);
+                for (var copy : known.offSiteCatalog().named(name).stream().toList()) {
+                    readBack(copy, cancel);
                 }
                 waiting.remove(name);
             }
         }
-        var untold = known.state().offSite().orElseThrow().copies().stream()
-                .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(key(copy)))
+        var untold = known.scheduleState().offSite().orElseThrow().copies().stream()
+                .filter(copy -> copy.is(Proof.Kind.DAMAGED) && !notifier.hasTold(noticeKey(copy)))
                 .toList();
         if (!untold.isEmpty()) {
             var isOnDisk = known.ports()
-                    .named(untold.getFirst().fileName())
+                    .findSnapshot(untold.getFirst().fileName())
                     .filter(file -> !file.is(Proof.Kind.DAMAGED))
                     .isPresent();
-            notifier.raiseAll(
-                    untold.stream().map(CopyChecks::key).toList(),
+            notifier.tellOnceForAll(
+                    untold.stream().map(OffSiteVerifier::noticeKey).toList(),
                     notifier.text().damagedCopy(untold.getFirst(), isOnDisk, untold.size() - 1));
         }
     }
 
-    private static String key(Snapshot copy) {
+    private static String noticeKey(Snapshot copy) {
         return "damaged copy " + copy.fileName();
     }
 
-    private void choose(List<SecondPlace.Listed> listed) {
+    private void queueCopies(List<SecondPlace.Listed> listed) {
         var now = new TreeMap<String, String>();
         listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
         if (versions.isEmpty()) {
-            var there = known.offSite();
+            var there = known.offSiteCatalog();
             Stream.of(there.best(), there.latest())
                     .flatMap(Optional::stream)
                     .map(Snapshot::fileName)
-                    .filter(name -> known.ports().named(name).isEmpty())
+                    .filter(name -> known.ports().findSnapshot(name).isEmpty())
                     .forEach(waiting::add);
         }
         versions.ifPresent(before -> before.forEach((name, version) -> {
@@ -106,13 +106,13 @@ final class CopyChecks {
     }
 
     /// A copy that cannot be read, as in an archive tier, must not stop new ones.
-    private void read(Snapshot copy, Brake cancel) throws Brake.GaveWay {
+    private void readBack(Snapshot copy, Brake cancel) throws Brake.GaveWay {
         try {
-            calls.call(PlaceCalls.toTransfer(copy), cancel, watched -> verify(copy, watched));
+            calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> verify(copy, watched));
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
-            LOG.warn("the copy of {} was not read back: {}", copy.fileName(), Causes.clause(e));
+            LOG.warn("the copy of {} was not read back: {}", copy.fileName(), IoErrorText.describe(e));
         }
     }
 
@@ -124,11 +124,11 @@ final class CopyChecks {
             }
             return true;
         } catch (SecondPlace.DamagedCopy e) {
-            known.noteDamagedCopy(copy.fileName(), Causes.clause(e));
+            known.noteDamagedCopy(copy.fileName(), IoErrorText.describe(e));
             if (!e.mayOnlyLackItsKey()) {
                 known.ports()
                         .storage()
-                        .describe(known.offSite().named(copy.fileName()).orElse(copy), cancel);
+                        .describe(known.offSiteCatalog().named(copy.fileName()).orElse(copy), cancel);
             }
             return false;
         }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Snapshot;
@@ -10,20 +10,20 @@ import java.io.IOException;
 import java.util.Optional;
 
 /// One cluster's snapshots, and the ports that work on them. A cluster without a schedule has only its folder used.
-public record Backups(
+public record SnapshotPorts(
         ClusterName cluster,
-        Optional<Schedule> schedule,
+        Optional<SnapshotSchedule> schedule,
         SnapshotSource source,
         SnapshotFolder folder,
         RestoreDrill tester,
         Optional<SecondPlace> offSiteStorage) {
 
     /// Begins the names of scheduled snapshots.
-    String prefix() {
+    String scheduledPrefix() {
         return cluster + "-scheduled-";
     }
 
-    Optional<Snapshot> named(String fileName) {
+    Optional<Snapshot> findSnapshot(String fileName) {
         return folder.snapshots().stream()
                 .filter(one -> one.fileName().equals(fileName))
                 .findFirst();
@@ -35,7 +35,7 @@ public record Backups(
     }
 
     /// Throws unless the disk can take these bytes, and a run could still start afterwards.
-    void needRoom(long bytes) throws IOException {
+    void requireSpace(long bytes) throws IOException {
         var room = folder.room();
         if (room.freeBytes() - bytes < room.neededBytes()) {
             throw new IOException(
@@ -45,10 +45,10 @@ public record Backups(
     }
 
     /// Also breaks off when the disk gets short of `bytes`, because others write to it too.
-    Brake keepingRoom(long bytes, Brake cancel) {
+    Brake cancelIfDiskLow(long bytes, Brake cancel) {
         return () -> {
             cancel.check();
-            needRoom(bytes);
+            requireSpace(bytes);
         };
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
@@ -9,18 +9,18 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
-record BackupText(KnownSnapshots known, Backups ports, Schedule schedule) {
+record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSchedule schedule) {
 
-    String fault(ScheduleState.Fault fault, String why) {
+    String describeFault(ScheduleState.Fault fault, String why) {
         return switch (fault) {
-            case LATE -> missed(why);
-            case COPY -> uncopied(why);
-            case RESTORE_TEST -> undrilled(why);
-            case FOLDER -> unkept(why);
+            case LATE -> snapshotMissed(why);
+            case COPY -> copyFailed(why);
+            case RESTORE_TEST -> restoreTestFailed(why);
+            case FOLDER -> folderFailed(why);
         };
     }
 
-    String differing(MajorityCheck.Candidate source) {
+    String membersDiffer(SnapshotSourceChooser.Candidate source) {
         return lines(
                 "The members of " + ports.cluster() + " differ: the data on "
                         + String.join(" and ", source.differing()) + " is not that of "
@@ -28,21 +28,21 @@ record BackupText(KnownSnapshots known, Backups ports, Schedule schedule) {
                 source.agreement().isMajority()
                         ? "My new snapshot has the data of the majority."
                         : "No majority agrees, so my new snapshot may have the wrong data.",
-                ask("diagnose"));
+                suggestQuestion("diagnose"));
     }
 
-    String agreeing() {
+    String membersAgree() {
         return "All voters of " + ports.cluster() + " have the same data again.";
     }
 
     String damagedCopy(Snapshot copy, boolean isOnDisk, int more) {
         return lines(
-                "The copy of " + name(copy) + " in "
+                "The copy of " + quoteName(copy) + " in "
                         + ports.storage().name() + " is damaged: "
                         + copy.proof().orElseThrow().detail() + ".",
                 (isOnDisk ? "I copy it again from my disk." : "I have no other copy of that snapshot.")
                         + (more == 0 ? "" : " Other damaged copies: " + more + "."),
-                ask("snapshots"));
+                suggestQuestion("snapshots"));
     }
 
     String lostCopies(int count) {
@@ -51,91 +51,91 @@ record BackupText(KnownSnapshots known, Backups ports, Schedule schedule) {
                         + " went missing from "
                         + ports.storage().name() + ".",
                 "I copy again what I have on my disk. Check what deletes files there.",
-                ask("snapshots"));
+                suggestQuestion("snapshots"));
     }
 
-    private String missed(String why) {
+    private String snapshotMissed(String why) {
         return lines(
                 "A scheduled snapshot of " + ports.cluster() + " was missed: " + why + ".",
-                newest(),
-                "I try again every " + Amounts.roughly(schedule.retry()) + ", and say when it works.",
-                ask("diagnose"));
+                describeNewest(),
+                "I try again every " + Amounts.roughly(schedule.retryDelay()) + ", and say when it works.",
+                suggestQuestion("diagnose"));
     }
 
-    String taken(Snapshot snapshot) {
-        return "Snapshots of " + ports.cluster() + " are on schedule again. I saved " + name(snapshot) + ".";
+    String backOnSchedule(Snapshot snapshot) {
+        return "Snapshots of " + ports.cluster() + " are on schedule again. I saved " + quoteName(snapshot) + ".";
     }
 
-    String damaged(String fileName, String why) {
+    String snapshotDamaged(String fileName, String why) {
         return lines(
                 "The snapshot `" + fileName + "` of " + ports.cluster() + " is damaged: " + why + ".",
-                newest(),
+                describeNewest(),
                 "Check the disk of " + ports.folder().path() + ", and the members' data.",
-                ask("diagnose"));
+                suggestQuestion("diagnose"));
     }
 
-    String sound(Snapshot snapshot, Proof proof) {
-        return "The newest snapshot of " + ports.cluster() + " is good: " + name(snapshot) + " was "
-                + proof.kind().word() + ".";
+    String snapshotIsGood(Snapshot snapshot, Proof result) {
+        return "The newest snapshot of " + ports.cluster() + " is good: " + quoteName(snapshot) + " was "
+                + result.kind().word() + ".";
     }
 
-    private String undrilled(String why) {
+    private String restoreTestFailed(String why) {
         return lines(
                 "The restore test of " + ports.cluster() + " did not finish: " + why + ".",
                 "I only read the snapshot through, and found no damage.",
-                ask("snapshots"));
+                suggestQuestion("snapshots"));
     }
 
-    String drilled(Snapshot snapshot) {
-        return "Restore tests of " + ports.cluster() + " work again. I restored " + name(snapshot) + ".";
+    String restoreTestWorks(Snapshot snapshot) {
+        return "Restore tests of " + ports.cluster() + " work again. I restored " + quoteName(snapshot) + ".";
     }
 
-    private String uncopied(String why) {
+    private String copyFailed(String why) {
         return lines(
                 "I cannot copy snapshots of " + ports.cluster() + " to " + why + ".",
                 "New ones are only on my own disk. I keep trying, and say when it works.",
                 "On my machine, run `quorate check`.");
     }
 
-    String copied(SecondPlace storage) {
+    String copyWorks(SecondPlace storage) {
         return "Snapshots of " + ports.cluster() + " reach " + storage.name() + " again.";
     }
 
-    private String unkept(String why) {
+    private String folderFailed(String why) {
         return lines(
                 "I cannot test or delete snapshots of " + ports.cluster() + ": " + why + ".",
                 "Check the disk and the owner of " + ports.folder().path() + ".");
     }
 
-    String kept() {
+    String folderWorks() {
         return "I can test and delete snapshots of " + ports.cluster() + " again.";
     }
 
-    String held(Snapshot snapshot) {
+    String snapshotHeld(Snapshot snapshot) {
         return lines(
                 ports.cluster() + " may have lost data since the snapshot of " + Utc.day(snapshot.at()) + ": "
                         + snapshot.provenance().held().orElseThrow() + ".",
-                "I never delete " + name(snapshot) + ". "
+                "I never delete " + quoteName(snapshot) + ". "
                         + (snapshot.provenance().keysLost().isPresent()
                                 ? "If the deletion was intended, ask " + BotCommand.SAVE_SNAPSHOT
                                         + ", and I stop advising the old one."
                                 : "If you restored or emptied the cluster on purpose, all is well."),
-                ask(snapshot.provenance().keysLost().isPresent() ? "snapshots" : "diagnose"));
+                suggestQuestion(snapshot.provenance().keysLost().isPresent() ? "snapshots" : "diagnose"));
     }
 
-    private String newest() {
-        return known.withoutRecord()
+    private String describeNewest() {
+        return known.catalogWithoutRecord()
                 .latest()
                 .map(one -> "The newest usable snapshot is "
                         + one.ageInWords(known.clock().now()) + ".")
                 .orElse("I have no usable snapshot of it.");
     }
 
-    private String ask(String question) {
+    private String suggestQuestion(String question) {
         return "Ask `" + question + " on " + ports.cluster() + "`.";
     }
 
-    private static String name(Snapshot snapshot) {
+    private static String quoteName(Snapshot snapshot) {
         return "`" + snapshot.fileName() + "`";
     }
 

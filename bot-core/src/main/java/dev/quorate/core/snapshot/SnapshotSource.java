@@ -1,4 +1,4 @@
-package dev.quorate.core.backup;
+package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// The read-only access of scheduled snapshots to a cluster.
 public final class SnapshotSource {
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration READ = Duration.ofSeconds(5);
     private static final Duration HASH = Duration.ofMinutes(2);
     private static final Duration STILL = Duration.ofMinutes(1);
 
@@ -34,19 +34,19 @@ public final class SnapshotSource {
         this.endpoints = List.copyOf(endpoints);
     }
 
-    List<EndpointView.Answered> answers() {
+    List<EndpointView.Answered> readEndpoints() {
         return endpoints.stream()
-                .map(endpoint -> etcd.look(endpoint, LOOK))
+                .map(endpoint -> etcd.look(endpoint, READ))
                 .flatMap(view -> view instanceof EndpointView.Answered answered ? Stream.of(answered) : Stream.empty())
                 .toList();
     }
 
     /// Asks twice, because one timeout may be the bot's own pause.
-    boolean answers(Url endpoint) {
-        return IntStream.range(0, 2).anyMatch(_ -> etcd.look(endpoint, LOOK) instanceof EndpointView.Answered);
+    boolean isAnswering(Url endpoint) {
+        return IntStream.range(0, 2).anyMatch(_ -> etcd.look(endpoint, READ) instanceof EndpointView.Answered);
     }
 
-    Optional<DataHash.Hashed> hash(Url endpoint, long revision) {
+    Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {
         return etcd.hash(endpoint, revision, HASH) instanceof DataHash.Hashed hashed
                 ? Optional.of(hashed)
                 : Optional.empty();
@@ -54,10 +54,10 @@ public final class SnapshotSource {
 
     /// Adds the hashes of the voters that `isAsked` allows when their turn comes.
     ClusterState withHashes(ClusterState seen, Predicate<Url> isAsked, Clock clock) throws InterruptedException {
-        return new Observer(clock).addHashes(new Sparing(etcd, isAsked), seen);
+        return new Observer(clock).addHashes(new SelectiveHashReader(etcd, isAsked), seen);
     }
 
-    private record Sparing(EtcdReader etcd, Predicate<Url> isAsked) implements ForwardingEtcdReader {
+    private record SelectiveHashReader(EtcdReader etcd, Predicate<Url> isAsked) implements ForwardingEtcdReader {
         @Override
         public DataHash hash(Url endpoint, long revision, Duration deadline) {
             return isAsked.test(endpoint)
@@ -66,8 +66,8 @@ public final class SnapshotSource {
         }
     }
 
-    boolean lacks(StoredChange change, Url endpoint) {
-        return etcd.has(change, endpoint, LOOK) == Shared.NO;
+    boolean lacksChange(StoredChange change, Url endpoint) {
+        return etcd.has(change, endpoint, READ) == Shared.NO;
     }
 
     Outcome save(String fileName, Url endpoint, SnapshotReader.Transfer transfer) {

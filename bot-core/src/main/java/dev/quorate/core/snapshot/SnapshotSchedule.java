@@ -1,0 +1,33 @@
+package dev.quorate.core.snapshot;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/// How often a cluster's snapshot is taken, and which are kept.
+public record SnapshotSchedule(Duration every, RetentionPolicy keep) {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    public SnapshotSchedule(Duration every, int keep) {
+        this(every, RetentionPolicy.keepLast(keep));
+    }
+
+    /// The pause after a failure.
+    Duration retryDelay() {
+        return fractionOfInterval(10, Duration.ofMinutes(5));
+    }
+
+    /// How late a snapshot may be before it counts as missed. An election or a run is no news.
+    Duration gracePeriod() {
+        return fractionOfInterval(2, Duration.ofMinutes(15));
+    }
+
+    /// How soon a snapshot that a plan saved is noticed.
+    Duration pollInterval() {
+        return fractionOfInterval(4, Duration.ofMinutes(1));
+    }
+
+    private Duration fractionOfInterval(int parts, Duration most) {
+        return Collections.min(List.of(most, Collections.max(List.of(SECOND, every.dividedBy(parts)))));
+    }
+}
