@@ -28,7 +28,7 @@ record KeyRanges(KVGrpc.KVBlockingStub keys) implements KeyReader {
     }
 
     @Override
-    public OptionalLong count(long revision) {
+    public OptionalLong countKeys(long revision) {
         return unlessCompacted(() -> keys.range(
                         range(OPEN, OPEN, revision).setCountOnly(true).build()))
                 .stream()
@@ -37,7 +37,7 @@ record KeyRanges(KVGrpc.KVBlockingStub keys) implements KeyReader {
     }
 
     @Override
-    public Optional<Page> gone(String from, long before, long after) {
+    public Optional<Page> readDeletedKeys(String from, long before, long after) {
         return unlessCompacted(() -> page(from, before, after));
     }
 

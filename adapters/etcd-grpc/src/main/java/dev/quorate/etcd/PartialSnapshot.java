@@ -134,7 +134,7 @@ final class PartialSnapshot extends OutputStream {
         var snapshot = new Snapshot(origin.at(), whole.toString(), file.size(), sum.get(), origin.revision())
                 .with(Provenance.OF_A_PLAN
                         .from(origin.cluster())
-                        .numbered(Provenance.Sequence.next(
+                        .withSequence(Provenance.Sequence.next(
                                 new SnapshotDirectory(whole.resolveSibling(".")).noted(), origin.at(), sum.get())));
         keep(snapshot, Optional.of(origin.endpoint().toString()));
         return Optional.of(snapshot);

@@ -60,7 +60,7 @@ final class SnapshotDirectoryTest {
                                 42)
                         .with(Provenance.OF_A_PLAN
                                 .from(new ClusterId(7))
-                                .numbered(new Provenance.Sequence("4cb9faee1ea79cb4", 1_795_348_800_000L))));
+                                .withSequence(new Provenance.Sequence("4cb9faee1ea79cb4", 1_795_348_800_000L))));
     }
 
     @Test

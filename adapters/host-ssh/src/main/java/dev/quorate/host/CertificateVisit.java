@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.CertificateFile;
 import dev.quorate.core.cluster.HostCertificates.Connections;
-import dev.quorate.core.cluster.HostCertificates.Content;
 import dev.quorate.core.cluster.HostCertificates.KeyPair;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.TlsFiles;
@@ -54,7 +54,7 @@ record CertificateVisit(
             return new Query("file", path, mostBytes, "");
         }
 
-        static Query call(Url port, String path, Content as) {
+        static Query call(Url port, String path, CertificateFile as) {
             return new Query("call", address(port) + path, as.path(), as.keyPath());
         }
 
@@ -72,13 +72,14 @@ record CertificateVisit(
     }
 
     Optional<HostCertificates> take(List<Url> peers, boolean callsItself) {
-        if (tls.pairs().isEmpty() || !tls.variables().values().stream().allMatch(ScriptArguments::isPath)) {
+        if (tls.listKeyPairs().isEmpty()
+                || !tls.pathsByVariable().values().stream().allMatch(ScriptArguments::isPath)) {
             return Optional.empty();
         }
         return ask(fileQueries())
                 .filter(files -> files.text("clock").matches("\\d{1,11}"))
                 .flatMap(files -> {
-                    var pairs = withKeys(tls.pairs().stream()
+                    var pairs = withKeys(tls.listKeyPairs().stream()
                             .filter(pair -> pair.use() != Use.CLIENT
                                     || Query.file(pair.certificate(), CHAIN_BYTES)
                                             .in(files)
@@ -88,7 +89,7 @@ record CertificateVisit(
                     var found = read(pairs, files);
                     return (callsItself ? callOwnPorts(found) : Optional.of(Connections.NONE))
                             .flatMap(own -> refusals(found, peers)
-                                    .map(refusing -> found.with(
+                                    .map(refusing -> found.withConnections(
                                             new Connections(own.shown(), own.dialed(), refusing, own.healthy()))));
                 });
     }
@@ -97,7 +98,7 @@ record CertificateVisit(
     private Stream<Query> fileQueries() {
         return Stream.of(
                         folders().map(folder -> new Query("busy", folder)),
-                        tls.pairs().stream()
+                        tls.listKeyPairs().stream()
                                 .flatMap(pair -> Stream.of(
                                         Query.file(pair.certificate(), CHAIN_BYTES),
                                         Query.file(pair.certificate() + TlsFiles.STAGED, CHAIN_BYTES),
@@ -112,15 +113,15 @@ record CertificateVisit(
     }
 
     private Stream<String> folders() {
-        return tls.pairs().stream()
+        return tls.listKeyPairs().stream()
                 .map(pair -> pair.key().substring(0, pair.key().lastIndexOf('/')));
     }
 
     private Map<Use, String> authorities() {
         var paths = new EnumMap<Use, String>(Use.class);
         for (var use : List.of(Use.CLIENT, Use.PEER)) {
-            tls.authority(use)
-                    .filter(_ -> tls.pairs().stream()
+            tls.findCaFile(use)
+                    .filter(_ -> tls.listKeyPairs().stream()
                             .anyMatch(pair -> pair.use().isBetweenMembers() == use.isBetweenMembers()))
                     .ifPresent(path -> paths.put(use, path));
         }
@@ -129,7 +130,7 @@ record CertificateVisit(
 
     /// The paths of the authority's key, as kubeadm and openssl name it and as cfssl does.
     private Stream<String> authorityKeys() {
-        return tls.authority(Use.CLIENT).stream()
+        return tls.findCaFile(Use.CLIENT).stream()
                 .map(path -> path.replaceFirst("\\.\\w+$", ""))
                 .flatMap(name -> Stream.of(name + ".key", name + "-key.pem"));
     }
@@ -143,7 +144,7 @@ record CertificateVisit(
         return others;
     }
 
-    private static KeyPair read(TlsFiles.Pair pair, Report files) {
+    private static KeyPair read(TlsFiles.KeyPairPaths pair, Report files) {
         UnaryOperator<String> next = path -> new Query("staged", path).holdsIn(files) ? path + TlsFiles.STAGED : path;
         var current = content(pair.certificate(), pair.key(), files);
         return new KeyPair(
@@ -153,8 +154,8 @@ record CertificateVisit(
                         .filter(staged -> !staged.equals(current)));
     }
 
-    private static Content content(String path, String keyPath, Report files) {
-        return new Content(path, keyPath, Query.file(path, CHAIN_BYTES).chainIn(files), Optional.empty());
+    private static CertificateFile content(String path, String keyPath, Report files) {
+        return new CertificateFile(path, keyPath, Query.file(path, CHAIN_BYTES).chainIn(files), Optional.empty());
     }
 
     private HostCertificates read(List<KeyPair> pairs, Report files) {
@@ -182,17 +183,20 @@ record CertificateVisit(
 
     private List<KeyPair> withKeys(List<KeyPair> pairs) {
         var results = probe.apply(pairs.stream()
-                .flatMap(pair -> Stream.of(pair.current(), pair.next()))
+                .flatMap(pair -> Stream.of(pair.current(), pair.stagedOrCurrent()))
                 .flatMap(this::keyProbes)
                 .distinct()
                 .toList());
-        UnaryOperator<Content> judged = content -> {
-            var trial = StartNeeds.judge(keyProbes(content).toList(), results);
+        UnaryOperator<CertificateFile> judged = certificateFile -> {
+            var trial = StartNeeds.judge(keyProbes(certificateFile).toList(), results);
             var fault = trial.lacks().stream()
                     .map(StartTrial.Lack::why)
                     .findFirst()
-                    .or(() -> trial.untried().stream().findFirst().map(_ -> "I could not check " + content.keyPath()));
-            return new Content(content.path(), content.keyPath(), content.chain(), fault);
+                    .or(() -> trial.untried().stream()
+                            .findFirst()
+                            .map(_ -> "I could not check " + certificateFile.keyPath()));
+            return new CertificateFile(
+                    certificateFile.path(), certificateFile.keyPath(), certificateFile.chain(), fault);
         };
         return pairs.stream()
                 .map(pair -> new KeyPair(
@@ -203,23 +207,25 @@ record CertificateVisit(
     }
 
     /// The probe of a pair skips a missing key, so the key has a probe of its own.
-    private Stream<Probe> keyProbes(Content content) {
+    private Stream<Probe> keyProbes(CertificateFile certificateFile) {
         return Stream.of(
-                new Probe.Certificate(host, tls.unit().name(), content.keyPath(), "root"),
-                new Probe.KeyPair(host, content.path(), content.keyPath()));
+                new Probe.Certificate(host, tls.unit().name(), certificateFile.keyPath(), "root"),
+                new Probe.KeyPair(host, certificateFile.path(), certificateFile.keyPath()));
     }
 
     private Optional<Connections> callOwnPorts(HostCertificates found) {
         var client = Stream.of(Use.CLIENT, Use.SERVER, Use.PEER)
-                .flatMap(use -> found.pair(use).stream())
+                .flatMap(use -> found.findPair(use).stream())
                 .map(KeyPair::current)
-                .min(Comparator.comparing(content ->
-                        content.chain().filter(CertificateChain::servesClient).isEmpty()));
+                .min(Comparator.comparing(certificateFile -> certificateFile
+                        .chain()
+                        .filter(CertificateChain::servesClient)
+                        .isEmpty()));
         var calls = new EnumMap<Use, Query>(Use.class);
-        client.flatMap(as -> tls.port(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
+        client.flatMap(as -> tls.findTlsUrl(Use.SERVER).map(port -> Query.call(port, HEALTH, as)))
                 .ifPresent(call -> calls.put(Use.SERVER, call));
         towardsPeers(found)
-                .flatMap(as -> tls.port(Use.PEER).map(port -> Query.call(port, "", as.current())))
+                .flatMap(as -> tls.findTlsUrl(Use.PEER).map(port -> Query.call(port, "", as.current())))
                 .ifPresent(call -> calls.put(Use.PEER, call));
         var health = Stream.of(
                         Optional.ofNullable(calls.get(Use.SERVER)),
@@ -250,7 +256,7 @@ record CertificateVisit(
     }
 
     private static Optional<KeyPair> towardsPeers(HostCertificates found) {
-        return found.pair(Use.PEER_CLIENT).or(() -> found.pair(Use.PEER));
+        return found.findPair(Use.PEER_CLIENT).or(() -> found.findPair(Use.PEER));
     }
 
     /// kubeadm's etcd has such a port, for kubelet's probes. In another container, the address is not the host's.
@@ -263,9 +269,9 @@ record CertificateVisit(
                 .map(url -> new Query("plain", address(url) + HEALTH));
     }
 
-    private Optional<Query> etcdctl(Content as) {
-        return tls.port(Use.SERVER)
-                .flatMap(port -> tls.authority(Use.CLIENT)
+    private Optional<Query> etcdctl(CertificateFile as) {
+        return tls.findTlsUrl(Use.SERVER)
+                .flatMap(port -> tls.findCaFile(Use.CLIENT)
                         .map(ca -> new Query("etcdctl", port + " " + ca, as.path(), as.keyPath())));
     }
 

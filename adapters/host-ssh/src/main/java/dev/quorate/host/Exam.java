@@ -95,8 +95,8 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         unit.environmentFiles().stream(),
                         unit.configFile().map(HostView.ConfigFile::path).stream(),
                         certificates().values().stream(),
-                        new TlsFiles(unit).named("key-file").stream(),
-                        new TlsFiles(unit).named("peer-key-file").stream()))
+                        new TlsFiles(unit).findPath("key-file").stream(),
+                        new TlsFiles(unit).findPath("peer-key-file").stream()))
                 .flatMap(paths -> paths)
                 .filter(path -> path.matches(PLAIN_PATH))
                 .distinct()
@@ -140,7 +140,7 @@ record Exam(HostView.Reached host, Redaction redaction) {
         return host.unit().stream()
                 .flatMap(unit -> UnitUrls.of(unit, "ETCD_ADVERTISE_CLIENT_URLS").stream())
                 .map(Url::address)
-                .filter(name -> !name.isNumeric() && !name.isLocal())
+                .filter(name -> !name.isIpAddress() && !name.isLocal())
                 .map(Address::value)
                 .distinct()
                 .limit(2)
@@ -182,10 +182,10 @@ record Exam(HostView.Reached host, Redaction redaction) {
 
     private static Optional<String> path(Role role, TlsFiles files) {
         return switch (role) {
-            case SERVER -> files.named("cert-file");
-            case PEER -> files.named("peer-cert-file");
-            case CLIENT_CA -> files.named("trusted-ca-file");
-            case PEER_CA -> files.named("peer-trusted-ca-file");
+            case SERVER -> files.findPath("cert-file");
+            case PEER -> files.findPath("peer-cert-file");
+            case CLIENT_CA -> files.findPath("trusted-ca-file");
+            case PEER_CA -> files.findPath("peer-trusted-ca-file");
             case API_SERVER_CLIENT -> files.kubeadmFolder().map(folder -> folder + "/apiserver-etcd-client.crt");
             case HEALTHCHECK_CLIENT -> files.kubeadmFolder().map(folder -> folder + "/etcd/healthcheck-client.crt");
         };

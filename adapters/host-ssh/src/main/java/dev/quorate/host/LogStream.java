@@ -93,7 +93,7 @@ final class LogStream implements StreamDrainer.Condition {
     Optional<DatabaseEnd> database() {
         return database.map(stored -> logEnd().map(end -> stored.logged(entries.last(stored.index()))
                         .reproducible(isReproducible(stored))
-                        .withMembers(members.with(stored).members(end.commit())))
+                        .withMembers(members.with(stored).membersAtCommit(end.commit())))
                 .orElse(stored));
     }
 

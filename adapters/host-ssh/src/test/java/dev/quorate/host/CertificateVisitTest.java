@@ -92,7 +92,7 @@ final class CertificateVisitTest {
     void no_key_leaves_the_host_and_a_copy_is_no_new_file() throws Exception {
         shell("cp etcd.pem etcd.pem.new; cp etcd.key ca-key.pem");
         var found = visit(this::run).orElseThrow();
-        assertThat(found.pair(Use.SERVER).orElseThrow().current().chain().map(CertificateChain::subject))
+        assertThat(found.findPair(Use.SERVER).orElseThrow().current().chain().map(CertificateChain::subject))
                 .contains("CN=old");
         assertThat(found.authorityKey()).contains(folder + "/ca-key.pem");
         assertThat(found.hasStaged() || found.isBusy()).isFalse();
@@ -102,9 +102,9 @@ final class CertificateVisitTest {
     @Test
     void a_new_key_without_its_certificate_is_tried_against_the_old_one() throws Exception {
         shell("echo other >etcd.key.new");
-        var pair = visit(this::run).orElseThrow().pair(Use.SERVER).orElseThrow();
+        var pair = visit(this::run).orElseThrow().findPair(Use.SERVER).orElseThrow();
         assertThat(pair.current().keyFault()).isEmpty();
-        assertThat(pair.next().keyFault()).contains("another key");
+        assertThat(pair.stagedOrCurrent().keyFault()).contains("another key");
     }
 
     @Test

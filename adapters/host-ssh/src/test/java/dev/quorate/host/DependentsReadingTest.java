@@ -41,9 +41,10 @@ class DependentsReadingTest {
         var read = DependentsReading.read(SHOWN);
 
         assertThat(read.complete()).isTrue();
-        assertThat(read.names(Unit::bound)).containsExactly("bound.service", "top.target");
-        assertThat(read.names(Unit::needsRestoring)).containsExactly("bound.service", "top.target", "waits.service");
-        assertThat(read.startingEtcd())
+        assertThat(read.listNames(Unit::bound)).containsExactly("bound.service", "top.target");
+        assertThat(read.listNames(Unit::needsRestoring))
+                .containsExactly("bound.service", "top.target", "waits.service");
+        assertThat(read.listEtcdStarters())
                 .containsExactly("backup.service", "bound.service", "set\\x2dup.service", "waits.service");
     }
 

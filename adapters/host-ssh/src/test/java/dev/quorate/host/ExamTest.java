@@ -113,8 +113,8 @@ final class ExamTest {
         var lookups = exam("user", "yes", "access", "READ DENIED 9 /a/key\nENTER DENIED 9 /a\nREAD MISSING 0 /a/ca")
                 .lookups();
 
-        assertThat(lookups.denied()).containsExactly("/a", "/a/key");
-        assertThat(lookups.missing()).containsExactly("/a/ca");
+        assertThat(lookups.deniedPaths()).containsExactly("/a", "/a/key");
+        assertThat(lookups.missingPaths()).containsExactly("/a/ca");
         assertThat(lookups.hasUser()).contains(true);
     }
 

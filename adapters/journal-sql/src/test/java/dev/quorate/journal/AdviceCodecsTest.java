@@ -34,7 +34,8 @@ final class AdviceCodecsTest {
     void a_refusal_keeps_its_cures() {
         assertStoredAs(
                 Refusal.class,
-                new Refusal("A.", "B.", Remedy.ask("C.", START).thenAskAgain().withCaution("D.")),
+                new Refusal(
+                        "A.", "B.", Remedy.ofCommand("C.", START).thenAskAgain().withCaution("D.")),
                 "{'what':'A.','why':'B.','instead':{'use':'before-asking-again','caution':'D.','cures':"
                         + "[{'kind':'command','words':'C.','command':'start member 10.0.1.2','turn':'next'}]}}");
     }

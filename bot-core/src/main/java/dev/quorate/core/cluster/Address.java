@@ -16,7 +16,7 @@ public record Address(String value) implements Comparable<Address> {
             return false;
         }
         for (var at = 0; at < text.length(); at++) {
-            if (!isAllowed(text.charAt(at))) {
+            if (!isAllowedCharacter(text.charAt(at))) {
                 return false;
             }
         }
@@ -24,12 +24,12 @@ public record Address(String value) implements Comparable<Address> {
     }
 
     /// Allows only ASCII, whose last letter is z.
-    private static boolean isAllowed(int c) {
+    private static boolean isAllowedCharacter(int c) {
         return c <= 'z' && (Character.isLetterOrDigit(c) || "._:-".indexOf(c) >= 0);
     }
 
     /// Whether it is an IP address, and no name.
-    public boolean isNumeric() {
+    public boolean isIpAddress() {
         return value.matches("[0-9.]+|.*:.*");
     }
 

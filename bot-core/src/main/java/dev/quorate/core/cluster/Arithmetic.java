@@ -50,7 +50,7 @@ public record Arithmetic(List<Seat> seats) {
     /// list shrinks at that instant. So it is enough to compare before and after.
     public Quorum during(Change change) {
         var after = after(change).quorum();
-        return change instanceof Change.RemoveMember ? worse(after, quorum()) : worse(quorum(), after);
+        return change instanceof Change.RemoveMember ? pickWorse(after, quorum()) : pickWorse(quorum(), after);
     }
 
     public Arithmetic after(Change change) {
@@ -60,8 +60,8 @@ public record Arithmetic(List<Seat> seats) {
             case Change.RemoveMember(var id) ->
                 new Arithmetic(
                         seats.stream().filter(seat -> !seat.id().equals(id)).toList());
-            case Change.AddLearner(var url) -> plus(new Seat(MemberId.NOBODY, url, url.host(), false, false));
-            case Change.AddVoter(var url) -> plus(new Seat(MemberId.NOBODY, url, url.host(), true, false));
+            case Change.AddLearner(var url) -> withSeat(new Seat(MemberId.NOBODY, url, url.host(), false, false));
+            case Change.AddVoter(var url) -> withSeat(new Seat(MemberId.NOBODY, url, url.host(), true, false));
             case Change.Start(var url) -> mapSeats(seat -> seat.peerUrl().equals(url) ? seat.withHealth(true) : seat);
             case Change.StandAlone(var url) ->
                 new Arithmetic(seats.stream()
@@ -76,13 +76,13 @@ public record Arithmetic(List<Seat> seats) {
         return new Arithmetic(seats.stream().map(change).toList());
     }
 
-    private Arithmetic plus(Seat seat) {
+    private Arithmetic withSeat(Seat seat) {
         var more = new ArrayList<>(seats);
         more.add(seat);
         return new Arithmetic(more);
     }
 
-    private static Quorum worse(Quorum one, Quorum other) {
+    private static Quorum pickWorse(Quorum one, Quorum other) {
         return other.failureTolerance() < one.failureTolerance() ? other : one;
     }
 }

@@ -21,15 +21,15 @@ public record BlockedMember(Member member, boolean certain) {
     public static List<Url> endpoints(ClusterState seen) {
         return seen.endpoints().stream()
                 .map(EndpointView::endpoint)
-                .filter(url -> flag(seen, url).orElse(false))
+                .filter(url -> readDefragMetric(seen, url).orElse(false))
                 .toList();
     }
 
     private static Optional<BlockedMember> of(ClusterState seen, Member member) {
         var view = seen.answeringAs(member.id())
                 .<EndpointView>map(answered -> answered)
-                .or(() -> silent(seen, member));
-        if (view.flatMap(found -> flag(seen, found.endpoint())).orElse(false)) {
+                .or(() -> findSilentEndpoint(seen, member));
+        if (view.flatMap(found -> readDefragMetric(seen, found.endpoint())).orElse(false)) {
             return Optional.of(new BlockedMember(member, true));
         }
         // A flag at 0 proves nothing. Who repeats `etcdctl defrag` after its timeout queues a second one, and the end
@@ -37,8 +37,9 @@ public record BlockedMember(Member member, boolean certain) {
         var mayBe = member.started()
                 && member.voter()
                 && view.filter(EndpointView.Answered.class::isInstance).isEmpty()
-                && hasPeers(seen, member)
-                        .orElseGet(() -> view.map(found -> listens(seen, found)).orElse(true));
+                && hasActivePeers(seen, member)
+                        .orElseGet(
+                                () -> view.map(found -> mayListen(seen, found)).orElse(true));
         return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
     }
 
@@ -50,7 +51,7 @@ public record BlockedMember(Member member, boolean certain) {
     }
 
     /// Members may share a host, so the port decides where it can.
-    private static Optional<EndpointView> silent(ClusterState seen, Member member) {
+    private static Optional<EndpointView> findSilentEndpoint(ClusterState seen, Member member) {
         return seen.endpoints().stream()
                 .filter(view -> view instanceof EndpointView.Silent
                         && member.isAt(view.endpoint().address()))
@@ -58,13 +59,13 @@ public record BlockedMember(Member member, boolean certain) {
                         .anyMatch(url -> url.port() == view.endpoint().port())));
     }
 
-    private static Optional<Boolean> flag(ClusterState seen, Url endpoint) {
+    private static Optional<Boolean> readDefragMetric(ClusterState seen, Url endpoint) {
         return seen.exam().findMetric(endpoint, Metric.DEFRAGMENTING).map(value -> value > 0);
     }
 
     /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
     /// its start.
-    private static Optional<Boolean> hasPeers(ClusterState seen, Member member) {
+    private static Optional<Boolean> hasActivePeers(ClusterState seen, Member member) {
         return seen.exam()
                 .latestSamples()
                 .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
@@ -72,7 +73,7 @@ public record BlockedMember(Member member, boolean certain) {
                 .reduce(Boolean::logicalOr);
     }
 
-    private static boolean listens(ClusterState seen, EndpointView view) {
+    private static boolean mayListen(ClusterState seen, EndpointView view) {
         var port = seen.exam().of(view.endpoint()).orElse(Vitals.NONE).clientPort();
         return !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
                 && !(port instanceof Contact.Refused || port instanceof Contact.Unreachable);

@@ -9,16 +9,17 @@ public record BlockedPort(Url port, List<Address> from, String why) {
     }
 
     public String words() {
-        return sources() + " cannot connect to peer port " + port.port() + " on " + port.host() + ": " + why + ".";
+        return describeSources() + " cannot connect to peer port " + port.port() + " on " + port.host() + ": " + why
+                + ".";
     }
 
     /// Returns what to check, with the final period.
     public String cure() {
-        return "the firewalls and the route from " + sources() + " to " + port.host() + ", TCP port " + port.port()
-                + ".";
+        return "the firewalls and the route from " + describeSources() + " to " + port.host() + ", TCP port "
+                + port.port() + ".";
     }
 
-    private String sources() {
+    private String describeSources() {
         return String.join(" and ", from.stream().map(Address::value).toList());
     }
 }

@@ -79,7 +79,9 @@ public record BotCommand(Verb verb, String object, String clause) {
     /// Without `newHosts`, each member stays on its own.
     public static BotCommand replace(List<Address> members, List<Address> newHosts) {
         return new BotCommand(
-                members.size() == 1 ? Verb.REPLACE_MEMBER : Verb.REPLACE_MEMBERS, list(members), list(newHosts));
+                members.size() == 1 ? Verb.REPLACE_MEMBER : Verb.REPLACE_MEMBERS,
+                joinHosts(members),
+                joinHosts(newHosts));
     }
 
     public static BotCommand add(String name, Address host) {
@@ -98,7 +100,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     }
 
     public static BotCommand add(List<Address> hosts, ClusterState seen) {
-        return hosts.size() == 1 ? add(hosts.getFirst(), seen) : of(Verb.ADD_MEMBERS, list(hosts));
+        return hosts.size() == 1 ? add(hosts.getFirst(), seen) : of(Verb.ADD_MEMBERS, joinHosts(hosts));
     }
 
     public static BotCommand promote(Address learner) {
@@ -175,7 +177,7 @@ public record BotCommand(Verb verb, String object, String clause) {
 
     /// Returns this recovery or restore without these hosts.
     public BotCommand losing(List<Address> hosts) {
-        return new BotCommand(verb, object, list(hosts));
+        return new BotCommand(verb, object, joinHosts(hosts));
     }
 
     /// The command as a person types it.
@@ -188,7 +190,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     }
 
     /// The words with which the phrase of its runbook begins. `replace members` also plans for one with a new host.
-    public String head() {
+    public String phraseStart() {
         return (verb == Verb.REPLACE_MEMBER && !clause.isEmpty() ? Verb.REPLACE_MEMBERS : verb).head;
     }
 
@@ -213,7 +215,7 @@ public record BotCommand(Verb verb, String object, String clause) {
         return new BotCommand(verb, object, "");
     }
 
-    private static String list(List<Address> hosts) {
+    private static String joinHosts(List<Address> hosts) {
         return hosts.stream().map(Address::value).collect(Collectors.joining(","));
     }
 }

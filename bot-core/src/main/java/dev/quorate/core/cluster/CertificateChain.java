@@ -40,7 +40,8 @@ public record CertificateChain(List<X509Certificate> all) {
         }
     }
 
-    /// Reads the certificates in a PEM text and skips the rest, such as a key. Empty if there is none or one is broken.
+    /// Reads the certificates in a PEM text and skips the rest, such as a key. Empty if there is none or one is
+    /// broken.
     public static Optional<CertificateChain> parse(String pem) {
         try {
             var factory = CertificateFactory.getInstance("X.509");
@@ -76,20 +77,20 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     /// Makes a name that others have chosen fit to stand in a sentence.
-    public static String printable(String name) {
+    public static String sanitizeName(String name) {
         var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
         return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
     }
 
     /// Tells these certificates from all others.
-    String signatures() {
+    String joinSignatures() {
         return all.stream()
                 .map(one -> HexFormat.of().formatHex(one.getSignature()))
                 .collect(Collectors.joining(" "));
     }
 
     /// Says what etcd or its clients refuse in a chain whose signatures are right.
-    Optional<String> flaw() {
+    Optional<String> findFlaw() {
         var keyUsage = leaf().getKeyUsage();
         if (keyUsage != null && !keyUsage[0]) {
             return Optional.of("lacks the key usage digitalSignature");
@@ -121,18 +122,18 @@ public record CertificateChain(List<X509Certificate> all) {
     public boolean isSignedBy(CertificateChain authorities) {
         for (var at = 0; at < all.size(); at++) {
             var link = all.get(at);
-            if (authorities.all.stream().anyMatch(one -> one.equals(link) || signs(one, link))) {
+            if (authorities.all.stream().anyMatch(one -> one.equals(link) || hasSigned(one, link))) {
                 return true;
             }
-            if (at + 1 < all.size() && !signs(all.get(at + 1), link)) {
+            if (at + 1 < all.size() && !hasSigned(all.get(at + 1), link)) {
                 return false;
             }
         }
         return false;
     }
 
-    /// Returns the authority of this bundle whose end is the first to harm one of these certificates. An authority that
-    /// was signed again counts with its later end. If none has signed them, returns the one that lasts longest.
+    /// Returns the authority of this bundle whose end is the first to harm one of these certificates. An authority
+    /// that was signed again counts with its later end. If none has signed them, returns the one that lasts longest.
     public CertificateChain reliedOnBy(List<CertificateChain> signed) {
         var byEnd = Comparator.comparing(CertificateChain::until);
         return signed.stream()
@@ -141,7 +142,7 @@ public record CertificateChain(List<X509Certificate> all) {
                 .orElseGet(() -> Collections.max(each(), byEnd));
     }
 
-    private static boolean signs(X509Certificate authority, X509Certificate signed) {
+    private static boolean hasSigned(X509Certificate authority, X509Certificate signed) {
         try {
             signed.verify(authority.getPublicKey());
             return authority.getSubjectX500Principal().equals(signed.getIssuerX500Principal());
@@ -152,23 +153,23 @@ public record CertificateChain(List<X509Certificate> all) {
 
     /// The host names and addresses that it is for; none where it only has a common name.
     public List<String> names() {
-        return Stream.concat(names(DNS_NAME), names(IP_ADDRESS)).toList();
+        return Stream.concat(readAltNames(DNS_NAME), readAltNames(IP_ADDRESS)).toList();
     }
 
     public boolean isFor(String host) {
-        return names(literal(host).isPresent() ? IP_ADDRESS : DNS_NAME).anyMatch(name -> covers(name, host));
+        return readAltNames(parseIpAddress(host).isPresent() ? IP_ADDRESS : DNS_NAME).anyMatch(name -> matchesHost(name, host));
     }
 
     /// Whether a name in a certificate matches the host. Addresses are compared by value, and match no wildcard.
-    static boolean covers(String name, String host) {
-        if (literal(host).isPresent()) {
-            return literal(name).equals(literal(host));
+    static boolean matchesHost(String name, String host) {
+        if (parseIpAddress(host).isPresent()) {
+            return parseIpAddress(name).equals(parseIpAddress(host));
         }
         var dot = host.indexOf('.');
         return name.equalsIgnoreCase(host) || (dot > 0 && name.equalsIgnoreCase("*" + host.substring(dot)));
     }
 
-    private static Optional<InetAddress> literal(String host) {
+    private static Optional<InetAddress> parseIpAddress(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host));
         } catch (IllegalArgumentException _) {
@@ -176,7 +177,7 @@ public record CertificateChain(List<X509Certificate> all) {
         }
     }
 
-    private Stream<String> names(int kind) {
+    private Stream<String> readAltNames(int kind) {
         try {
             return Stream.ofNullable(leaf().getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
@@ -188,15 +189,15 @@ public record CertificateChain(List<X509Certificate> all) {
     }
 
     public boolean servesClient() {
-        return allows(FOR_CLIENTS);
+        return allowsUsage(FOR_CLIENTS);
     }
 
     public boolean servesServer() {
-        return allows(FOR_SERVERS);
+        return allowsUsage(FOR_SERVERS);
     }
 
     /// A certificate that lists no usage allows all.
-    private boolean allows(String usage) {
+    private boolean allowsUsage(String usage) {
         try {
             var listed = leaf().getExtendedKeyUsage();
             return listed == null || listed.contains(usage) || listed.contains(FOR_ANYTHING);

@@ -22,7 +22,7 @@ public record ClusterCertificates(Optional<String> command, Credentials own, Map
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
     }
 
-    public Optional<HostCertificates> on(Address host) {
+    public Optional<HostCertificates> findOnHost(Address host) {
         return Optional.ofNullable(hosts.get(host));
     }
 

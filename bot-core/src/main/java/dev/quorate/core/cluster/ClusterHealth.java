@@ -170,16 +170,16 @@ public sealed interface ClusterHealth permits Picture {
                     .toList());
         }
         if (answered.isEmpty()) {
-            return new NoQuorum(findings(state));
+            return new NoQuorum(describeEndpoints(state));
         }
-        var conflicts = conflicts(state, answered, current);
+        var conflicts = findConflicts(state, answered, current);
         if (!conflicts.isEmpty()) {
             return new Blind(conflicts);
         }
-        return current.isEmpty() ? new NoQuorum(findings(state)) : clear(state, current);
+        return current.isEmpty() ? new NoQuorum(describeEndpoints(state)) : assessQuorum(state, current);
     }
 
-    private static ClusterHealth clear(ClusterState state, List<EndpointView.Answered> current) {
+    private static ClusterHealth assessQuorum(ClusterState state, List<EndpointView.Answered> current) {
         var newest = current.stream()
                 .max(Comparator.comparingLong(view -> view.status().term()))
                 .orElseThrow();
@@ -187,8 +187,8 @@ public sealed interface ClusterHealth permits Picture {
         var term = newest.status().term();
         var leader = newest.status().leader();
         var health = new TreeMap<MemberId, Health>();
-        var members = new ClientUrls(state).withOwnOnly(reading.members());
-        members.forEach(member -> health.put(member.id(), health(state, member, leader, term)));
+        var members = new AdvertisedClientUrls(state).dropForeignUrls(reading.members());
+        members.forEach(member -> health.put(member.id(), assessMember(state, member, leader, term)));
         var clear = new Clear(
                 newest.status().clusterId(),
                 members,
@@ -213,10 +213,10 @@ public sealed interface ClusterHealth permits Picture {
                         DataComparison.agreeing(state, clear));
     }
 
-    private static Health health(ClusterState state, Member member, MemberId leader, long term) {
+    private static Health assessMember(ClusterState state, Member member, MemberId leader, long term) {
         var view = state.answeringAs(member.id());
         if (view.isEmpty()) {
-            return new Down(silence(state, member));
+            return new Down(explainSilence(state, member));
         }
         var status = view.get().status();
         if (status.learner() != member.learner()) {
@@ -231,7 +231,7 @@ public sealed interface ClusterHealth permits Picture {
         return new Healthy(view.get().evidence(), status.version(), status.appliedIndex());
     }
 
-    private static String silence(ClusterState state, Member member) {
+    private static String explainSilence(ClusterState state, Member member) {
         if (!member.started()) {
             return "it has never started";
         }
@@ -249,39 +249,39 @@ public sealed interface ClusterHealth permits Picture {
     /// Returns contradictions between endpoints. Two linearizable reads in one observation may differ while a change
     /// is being applied, so the caller confirms a conflict with a second observation. Different cluster ids need no
     /// confirmation.
-    private static List<String> conflicts(
+    private static List<String> findConflicts(
             ClusterState state, List<EndpointView.Answered> answered, List<EndpointView.Answered> current) {
         var reasons = new ArrayList<String>();
         if (answered.stream().map(view -> view.status().clusterId()).distinct().count() > 1) {
             answered.forEach(view -> reasons.add(
                     view.endpoint() + " belongs to cluster " + view.status().clusterId() + "."));
         }
-        if (current.stream().skip(1).anyMatch(view -> !listsSame(view, current.getFirst()))) {
+        if (current.stream().skip(1).anyMatch(view -> !haveSameMembers(view, current.getFirst()))) {
             current.forEach(view -> reasons.add(
-                    view.endpoint() + " lists " + memberships((EndpointView.Current) view.reading()) + "."));
+                    view.endpoint() + " lists " + describeMembers((EndpointView.Current) view.reading()) + "."));
         }
         if (reasons.isEmpty()) {
             current.stream()
-                    .filter(view -> current.stream().anyMatch(other -> Split.areDuplicates(view, other, state)))
+                    .filter(view -> current.stream().anyMatch(other -> SplitBrain.areDuplicates(view, other, state)))
                     .forEach(view -> reasons.add(view.endpoint() + " is one of several servers with the member id "
                             + view.status().memberId() + "."));
         }
         return reasons;
     }
 
-    private static boolean listsSame(EndpointView.Answered one, EndpointView.Answered other) {
+    private static boolean haveSameMembers(EndpointView.Answered one, EndpointView.Answered other) {
         var ours = (EndpointView.Current) one.reading();
         var theirs = (EndpointView.Current) other.reading();
-        return ours.members().equals(theirs.members()) || memberships(ours).equals(memberships(theirs));
+        return ours.members().equals(theirs.members()) || describeMembers(ours).equals(describeMembers(theirs));
     }
 
-    private static String memberships(EndpointView.Current reading) {
+    private static String describeMembers(EndpointView.Current reading) {
         return reading.members().stream()
                 .map(member -> member.id() + (member.learner() ? " (learner)" : "") + " at " + member.peerUrls())
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<String> findings(ClusterState state) {
+    private static List<String> describeEndpoints(ClusterState state) {
         return state.endpoints().stream()
                 .map(view -> switch (view) {
                     case EndpointView.Answered answered ->

@@ -24,7 +24,7 @@ public record ClusterState(
         Lineage lineage,
         List<AsideCopy> aside,
         Examination exam,
-        ScheduleState schedule) {
+        SnapshotScheduleState schedule) {
     public ClusterState(
             ClusterName name,
             Instant at,
@@ -36,7 +36,18 @@ public record ClusterState(
             Lineage lineage,
             List<AsideCopy> aside,
             Examination exam) {
-        this(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, exam, ScheduleState.UNKNOWN);
+        this(
+                name,
+                at,
+                endpoints,
+                hosts,
+                snapshots,
+                hashes,
+                before,
+                lineage,
+                aside,
+                exam,
+                SnapshotScheduleState.UNKNOWN);
     }
 
     public ClusterState(
@@ -112,14 +123,14 @@ public record ClusterState(
     /// Whether a log on this host would be that of a former member: the host has no endpoint, starts no etcd, and no
     /// member list has the member of its log.
     public boolean isRetired(Address host) {
-        return looksRetired(host)
+        return seemsRetired(host)
                 && wal(host)
                         .filter(log -> lastMemberList().stream()
                                 .anyMatch(member -> member.id().equals(log.member())))
                         .isEmpty();
     }
 
-    boolean looksRetired(Address host) {
+    boolean seemsRetired(Address host) {
         return endpoints.stream().noneMatch(view -> view.endpoint().address().equals(host))
                 && unit(host)
                         .filter(unit -> unit.startsAtBoot() || unit.running() || unit.masked())
@@ -179,7 +190,7 @@ public record ClusterState(
 
     /// Returns the member list. Without a quorum it is the last one that is known, and may be stale or empty.
     public List<Member> lastMemberList() {
-        return Membership.of(this).members();
+        return KnownMemberList.of(this).members();
     }
 
     /// Returns the hosts of the voters. If no list is known, the endpoints stand for them.
@@ -275,7 +286,7 @@ public record ClusterState(
         return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, done, schedule);
     }
 
-    public ClusterState with(ScheduleState known) {
+    public ClusterState with(SnapshotScheduleState known) {
         return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, exam, known);
     }
 

@@ -100,14 +100,15 @@ public record Container(
     /// Translates the path by the innermost mount. Empty for a path that only the container has.
     public Optional<String> onHost(String inside) {
         return mounts.entrySet().stream()
-                .filter(mount -> (tidy(inside) + "/").startsWith(tidy(mount.getKey()) + "/"))
+                .filter(mount -> (normalizePath(inside) + "/").startsWith(normalizePath(mount.getKey()) + "/"))
                 .max(Comparator.comparingInt(mount -> mount.getKey().length()))
                 .filter(mount -> mount.getValue().startsWith("/"))
-                .map(mount -> tidy(mount.getValue())
-                        + tidy(inside).substring(tidy(mount.getKey()).length()));
+                .map(mount -> normalizePath(mount.getValue())
+                        + normalizePath(inside)
+                                .substring(normalizePath(mount.getKey()).length()));
     }
 
-    static String tidy(String path) {
+    static String normalizePath(String path) {
         return path.replaceAll("/+", "/").replaceFirst("/$", "");
     }
 }

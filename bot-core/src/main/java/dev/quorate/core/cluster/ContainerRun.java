@@ -89,12 +89,12 @@ public record ContainerRun(List<String> words, List<Map.Entry<String, String>> o
                 .forEach(parts -> mounts.put(parts[parts.length > 1 ? 1 : 0], parts.length > 1 ? parts[0] : ""));
         values("--mount")
                 .forEach(mount -> mounts.put(
-                        field(mount, "target|dst|destination"),
-                        mount.contains("subpath=") ? "" : field(mount, "source|src")));
+                        readMountField(mount, "target|dst|destination"),
+                        mount.contains("subpath=") ? "" : readMountField(mount, "source|src")));
         return mounts;
     }
 
-    private static String field(String mount, String names) {
+    private static String readMountField(String mount, String names) {
         return Stream.of(mount.split(",", -1))
                 .filter(field -> field.matches("(" + names + ")=.*"))
                 .map(field -> field.split("=", 2)[1])

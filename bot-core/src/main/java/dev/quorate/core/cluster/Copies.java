@@ -59,7 +59,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     public record Unread() implements Standing {}
 
     public Standing standing(Address host) {
-        var standing = atAnyTime(host);
+        var standing = compareIgnoringTime(host);
         return isUnique(standing) && hasSameId(host) && !hasForked(host) && !isClusterReadAfter(host)
                 ? new Unread()
                 : standing;
@@ -75,7 +75,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Whether some copy is ahead of what the cluster answered, whenever that was. Only a later answer can confirm it.
     public boolean seemsBehind() {
-        return seen.hosts().stream().anyMatch(host -> isUnique(atAnyTime(host.address())));
+        return seen.hosts().stream().anyMatch(host -> isUnique(compareIgnoringTime(host.address())));
     }
 
     /// A cluster never catches up with data under another id, so the order of the readings does not matter there.
@@ -86,9 +86,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 .isPresent();
     }
 
-    private Standing atAnyTime(Address host) {
+    private Standing compareIgnoringTime(Address host) {
         return seen.data(host)
-                .map(data -> standing(seen.host(host).orElseThrow(), data))
+                .map(data -> compareData(seen.host(host).orElseThrow(), data))
                 .orElseGet(Unread::new);
     }
 
@@ -121,7 +121,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Whether the host's own history is the short one of a second cluster with the same id, which hosts with empty
     /// disks have founded while this one kept its data. Its log has the id of a founder that this cluster has
     /// since removed, and is younger than a healthy member's.
-    public boolean hasBegunBeside(Address host) {
+    public boolean hasFoundedSecondCluster(Address host) {
 
         return standing(host) instanceof Apart
                 && hasSameId(host)
@@ -141,20 +141,22 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     /// Returns the command to advise for a host with data that the cluster lacks.
-    public BotCommand remedy(Address host) {
-        return hasBegunBeside(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
+    public BotCommand rescueCommand(Address host) {
+        return hasFoundedSecondCluster(host) ? BotCommand.diagnose(host) : BotCommand.recover(host);
     }
 
     /// Returns that command as the remedy of a refusal.
-    public Remedy saving(Address host) {
-        return hasBegunBeside(host)
+    public Remedy rescueRemedy(Address host) {
+        return hasFoundedSecondCluster(host)
                 ? Remedy.diagnose(host)
-                : Remedy.ask("A recovery brings its data back.", remedy(host));
+                : Remedy.ofCommand("A recovery brings its data back.", rescueCommand(host));
     }
 
     /// Returns an earlier observation of this cluster if its revision was higher, or its id a later one.
     public Optional<Sighting> lost() {
-        return seen.before().filter(then -> !then.at().isAfter(seen.at())).filter(new OtherId(seen, cluster)::hasLost);
+        return seen.before()
+                .filter(then -> !then.at().isAfter(seen.at()))
+                .filter(new ClusterIdComparison(seen, cluster)::hasLostDataSince);
     }
 
     public static boolean isUnique(Standing standing) {
@@ -173,29 +175,31 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         var written = found.flatMap(DataDirectory::times)
                 .map(times -> " (last written " + time(times.written()) + ")")
                 .orElse("");
-        var both = "the healthy " + count(cluster.healthyVoters().size()) + ownExtent(found) + ", " + host + " has "
-                + found.map(this::extent).orElse("unknown data") + written;
+        var both = "the healthy " + spellNumber(cluster.healthyVoters().size()) + describeClusterExtent(found) + ", "
+                + host + " has " + found.map(this::describeExtent).orElse("unknown data") + written;
         return standing(host) instanceof Apart(var why) ? both + ", and " + why : both;
     }
 
-    private Standing standing(HostView host, DataDirectory data) {
+    private Standing compareData(HostView host, DataDirectory data) {
         if (data.wal().isEmpty()) {
             return new Covered();
         }
         var id = data.wal().get().cluster();
         if (!id.equals(cluster.id())) {
-            return new OtherId(seen, cluster).standing(host, data, id);
+            return new ClusterIdComparison(seen, cluster).compareData(host, data, id);
         }
         if (data.end().isEmpty() && data.database().isEmpty()) {
             return data.damaged() ? new Ruined() : new Unread();
         }
-        if (hasMore(data)) {
+        if (isAheadOfCluster(data)) {
             return new Further();
         }
-        return apart(data).<Standing>map(Apart::new).orElseGet(() -> isUnsure(data) ? new Unsure() : new Covered());
+        return findDivergence(data)
+                .<Standing>map(Apart::new)
+                .orElseGet(() -> isUnsure(data) ? new Unsure() : new Covered());
     }
 
-    private boolean hasMore(DataDirectory data) {
+    private boolean isAheadOfCluster(DataDirectory data) {
         return Copy.of(data, seen.lineage())
                 .filter(Copy.of(cluster, seen)::lacksCommittedOf)
                 .isPresent();
@@ -208,7 +212,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     /// Detects a different history: a cluster re-created with the old ids may have written more than the old one.
-    private Optional<String> apart(DataDirectory data) {
+    private Optional<String> findDivergence(DataDirectory data) {
         var shared = data.database().map(DatabaseEnd::shared).orElse(Shared.UNKNOWN);
         if (shared == Shared.NO) {
             return Optional.of("the cluster has a different write at that revision");
@@ -229,11 +233,11 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                         .flatMap(DatabaseEnd::newest)
                         .isPresent()
                 && creationTimes().stream()
-                        .noneMatch(
-                                born -> born.filter(at -> !isBefore(data, at)).isPresent());
+                        .noneMatch(born ->
+                                born.filter(at -> !wasWrittenBefore(data, at)).isPresent());
     }
 
-    private static boolean isBefore(DataDirectory data, Instant born) {
+    private static boolean wasWrittenBefore(DataDirectory data, Instant born) {
         return data.times().filter(times -> times.written().isBefore(born)).isPresent();
     }
 
@@ -246,7 +250,8 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         var births = creationTimes();
         return !births.isEmpty()
                 && births.stream()
-                        .allMatch(born -> born.filter(at -> isBefore(data, at)).isPresent());
+                        .allMatch(born ->
+                                born.filter(at -> wasWrittenBefore(data, at)).isPresent());
     }
 
     /// Returns when the data of each healthy voter was created.
@@ -259,33 +264,33 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 .toList();
     }
 
-    private long committed() {
+    private long committedIndex() {
         return Copy.of(cluster, seen).extent().index();
     }
 
     /// Describes how far the cluster's data goes, in a measure that the other copy also has.
-    private String ownExtent(Optional<DataDirectory> other) {
+    private String describeClusterExtent(Optional<DataDirectory> other) {
         var byRevision =
                 cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();
         var hold = Amounts.plural(cluster.healthyVoters().size(), " holds ", " hold ");
         return !byRevision
-                ? hold + "log index " + committed()
+                ? hold + "log index " + committedIndex()
                 : hold + "revision " + cluster.revision()
-                        + (other.filter(data -> hasMore(data) && !hasHigherRevision(data))
+                        + (other.filter(data -> isAheadOfCluster(data) && !hasHigherRevision(data))
                                         .isPresent()
-                                ? " and log index " + committed()
+                                ? " and log index " + committedIndex()
                                 : "");
     }
 
-    private String extent(DataDirectory data) {
+    private String describeExtent(DataDirectory data) {
         var log = data.end().map(end -> "log index " + end.commit());
         var revision = data.database().map(stored -> "revision " + stored.revision());
-        return hasMore(data) && !hasHigherRevision(data) && revision.isPresent() && log.isPresent()
+        return isAheadOfCluster(data) && !hasHigherRevision(data) && revision.isPresent() && log.isPresent()
                 ? revision.get() + " and " + log.get()
                 : revision.or(() -> log).orElse("unreadable data");
     }
 
-    private static String count(int members) {
+    private static String spellNumber(int members) {
         return switch (members) {
             case 1 -> "one";
             case 2 -> "two";
@@ -297,10 +302,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// Formats a time, without the date if it is today.
     public String time(Instant at) {
-        return time(at, seen);
+        return formatTime(at, seen);
     }
 
-    static String time(Instant at, ClusterState seen) {
+    static String formatTime(Instant at, ClusterState seen) {
         var utc = at.atOffset(ZoneOffset.UTC);
         var today = utc.toLocalDate().equals(seen.at().atOffset(ZoneOffset.UTC).toLocalDate());
         return (today ? TIME : DAY).format(utc) + " UTC";

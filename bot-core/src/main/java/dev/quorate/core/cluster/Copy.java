@@ -35,12 +35,12 @@ public record Copy(
     public static Optional<Copy> on(Address host, ClusterState seen) {
         var stored = seen.data(host).flatMap(data -> of(data, seen.lineage()));
         return stored.filter(copy -> copy.source == Source.LOG)
-                .or(() -> answerFrom(host, seen).map(view -> of(view.status(), seen.lineage())))
+                .or(() -> findAnswerOf(host, seen).map(view -> of(view.status(), seen.lineage())))
                 .or(() -> stored);
     }
 
     /// The endpoint may know the host by another name.
-    private static Optional<EndpointView.Answered> answerFrom(Address host, ClusterState seen) {
+    private static Optional<EndpointView.Answered> findAnswerOf(Address host, ClusterState seen) {
         return seen.findAnswerAt(host)
                 .or(() -> seen.wal(host)
                         .filter(_ -> seen.unit(host)
@@ -172,7 +172,7 @@ public record Copy(
         var hasIndexes = source != Source.REVISION && other.source != Source.REVISION;
         return hasIndexes
                 && !(other.extent.atMost() == 1 && extent.revision() > 1)
-                && other.committed() > extent.index();
+                && other.committedIndex() > extent.index();
     }
 
     /// Whether this copy's log would win an election against the other's, though it lacks what that has committed.
@@ -191,7 +191,7 @@ public record Copy(
     }
 
     /// The last entry that it has and knows to be committed.
-    private long committed() {
+    private long committedIndex() {
         return Math.min(extent.index(), end.map(LogEnd::commit).orElse(Long.MAX_VALUE));
     }
 

@@ -8,7 +8,7 @@ public record Credentials(Optional<Pem> authority, Optional<Identity> identity, 
 
     public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty(), Optional.empty());
 
-    public boolean endsBefore(Instant time) {
+    public boolean expiresBefore(Instant time) {
         return identity.flatMap(own -> own.certificate().content())
                 .filter(chain -> chain.until().isBefore(time))
                 .isPresent();

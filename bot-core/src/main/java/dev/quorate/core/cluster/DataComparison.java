@@ -61,7 +61,8 @@ public sealed interface DataComparison {
             var odd = odd();
             var who = odd.isEmpty()
                     ? "the voters hold different data and no majority agrees"
-                    : where(odd) + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority";
+                    : joinHosts(odd) + Amounts.plural(odd.size(), " holds", " hold")
+                            + " different data from the majority";
             return who + ": " + groups.stream().map(Group::words).collect(Collectors.joining("; "))
                     + furthest().map(most -> "; " + most.where() + " has more").orElse("");
         }
@@ -80,10 +81,10 @@ public sealed interface DataComparison {
                                     + " has, because those writes may have been acknowledged: run `etcdctl"
                                     + " snapshot save` against its endpoint. Replace it only if you know that"
                                     + " the majority is right.")
-                            .then(
+                            .thenCommand(
                                     "To go on from its data, stop etcd there first.",
                                     BotCommand.recover(most.members().getFirst().address())))
-                    .orElse(Remedy.ask(
+                    .orElse(Remedy.ofCommand(
                             "Give it the data of the majority. Its own is set aside.",
                             BotCommand.replace(odd.getFirst().address())));
         }
@@ -92,7 +93,7 @@ public sealed interface DataComparison {
             return remedy().inOneLine();
         }
 
-        private static String where(List<Member> members) {
+        private static String joinHosts(List<Member> members) {
             return members.stream().map(Member::where).collect(Collectors.joining(" and "));
         }
     }
@@ -144,35 +145,39 @@ public sealed interface DataComparison {
         }
         var byRevision = MemberData.groupByRevision(all);
         return byRevision.size() == 1
-                ? hashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2))
+                ? compareHashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2))
                 : new Different(
                         byRevision.stream()
-                                .flatMap(group -> byHash(group).stream())
+                                .flatMap(group -> splitByHash(group).stream())
                                 .toList(),
                         voters);
     }
 
     /// Divides members of one revision further, if each has reported a hash.
-    private static List<Group> byHash(List<MemberData> members) {
-        var hashed = hashed(members);
+    private static List<Group> splitByHash(List<MemberData> members) {
+        var hashed = collectHashes(members);
         return hashed.size() == members.size()
-                ? groups(members, hashed)
+                ? groupByHash(members, hashed)
                 : List.of(new Group(
                         members.stream().map(MemberData::member).toList(),
                         MemberData.furthest(members).orElseThrow().revision(),
                         Optional.empty()));
     }
 
-    private static DataComparison hashes(List<MemberData> all, long revision, int voters, boolean old) {
-        var why = all.stream().flatMap(member -> open(member).stream()).findFirst();
+    private static DataComparison compareHashes(List<MemberData> all, long revision, int voters, boolean old) {
+        var why = all.stream()
+                .flatMap(member -> explainPendingHash(member).stream())
+                .findFirst();
         if (why.isPresent()) {
             return new Open(why.get());
         }
-        var unable = all.stream().flatMap(member -> unhashed(member).stream()).findFirst();
+        var unable = all.stream()
+                .flatMap(member -> explainMissingHash(member).stream())
+                .findFirst();
         if (all.size() == 1 || unable.isPresent()) {
             return new Equal(all.size(), revision, all.size() == 1 ? Optional.empty() : unable);
         }
-        var hashed = hashed(all);
+        var hashed = collectHashes(all);
         if (hashed.stream().map(DataHash.Hashed::revision).distinct().count() > 1) {
             var changing = "clients write while the keys are read";
             return old ? new Equal(all.size(), revision, Optional.of(changing)) : new Open(changing);
@@ -180,13 +185,13 @@ public sealed interface DataComparison {
         if (hashed.stream().map(DataHash.Hashed::compactRevision).distinct().count() > 1) {
             return new Open("a compaction ran while the members were hashed");
         }
-        var groups = groups(all, hashed);
+        var groups = groupByHash(all, hashed);
         return groups.size() == 1
                 ? new Equal(all.size(), hashed.getFirst().revision(), Optional.empty())
                 : new Different(groups, voters);
     }
 
-    private static List<DataHash.Hashed> hashed(List<MemberData> all) {
+    private static List<DataHash.Hashed> collectHashes(List<MemberData> all) {
         return all.stream()
                 .flatMap(member -> member.hash().stream())
                 .filter(DataHash.Hashed.class::isInstance)
@@ -194,7 +199,7 @@ public sealed interface DataComparison {
                 .toList();
     }
 
-    private static List<Group> groups(List<MemberData> all, List<DataHash.Hashed> hashed) {
+    private static List<Group> groupByHash(List<MemberData> all, List<DataHash.Hashed> hashed) {
         var groups = new LinkedHashMap<DataHash.Hashed, List<Member>>();
         for (var number = 0; number < all.size(); number++) {
             groups.computeIfAbsent(hashed.get(number), _ -> new ArrayList<>())
@@ -208,7 +213,7 @@ public sealed interface DataComparison {
                 .toList();
     }
 
-    private static Optional<String> open(MemberData member) {
+    private static Optional<String> explainPendingHash(MemberData member) {
         var where = member.member().where();
         return member.hash().flatMap(hash -> switch (hash) {
             case DataHash.Failed(var why) -> Optional.of(where + " returned no hash: " + why);
@@ -218,7 +223,7 @@ public sealed interface DataComparison {
         });
     }
 
-    private static Optional<String> unhashed(MemberData member) {
+    private static Optional<String> explainMissingHash(MemberData member) {
         return member.hash().isEmpty()
                 ? Optional.of("I did not request them")
                 : member.hash()

@@ -14,7 +14,7 @@ public record DataExtent(long revision, long atMost, long term, long index) {
     /// The extent of a member that answers.
     public static DataExtent of(EndpointView.Status status) {
         var ahead = Math.max(0, status.raftIndex() - status.appliedIndex());
-        return new DataExtent(status.revision(), atMost(status.revision(), ahead), 0, status.raftIndex());
+        return new DataExtent(status.revision(), maxRevision(status.revision(), ahead), 0, status.raftIndex());
     }
 
     /// Returns the extent of a member that does not answer, from its files. The log is not read while etcd runs.
@@ -27,14 +27,14 @@ public record DataExtent(long revision, long atMost, long term, long index) {
     private static DataExtent of(LogEnd end, Optional<DatabaseEnd> database) {
         return database.map(stored -> new DataExtent(
                         stored.revision(),
-                        atMost(stored.revision(), Math.max(0, end.index() - stored.index())),
+                        maxRevision(stored.revision(), Math.max(0, end.index() - stored.index())),
                         end.term(),
                         end.index()))
                 .orElseGet(() -> new DataExtent(0, Long.MAX_VALUE, end.term(), end.index()));
     }
 
     /// One entry makes one revision at most.
-    private static long atMost(long revision, long entries) {
+    private static long maxRevision(long revision, long entries) {
         return revision == 0 ? Long.MAX_VALUE : revision + entries;
     }
 

@@ -83,16 +83,16 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd with(Shared found) {
-        return edited(copy -> copy.shared = found);
+        return copyWith(copy -> copy.shared = found);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
-        return edited(copy -> copy.learners = found);
+        return copyWith(copy -> copy.learners = found);
     }
 
     /// Sets the member list, and the learners in it.
     public DatabaseEnd withMembers(List<StoredMembers.One> found) {
-        return edited(copy -> copy.members = found)
+        return copyWith(copy -> copy.members = found)
                 .with(found.stream()
                         .filter(StoredMembers.One::learner)
                         .map(StoredMembers.One::id)
@@ -100,31 +100,31 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd alarmed(List<Alarm> found) {
-        return edited(copy -> copy.alarms = found);
+        return copyWith(copy -> copy.alarms = found);
     }
 
     public DatabaseEnd grown() {
-        return edited(copy -> copy.growing = true);
+        return copyWith(copy -> copy.growing = true);
     }
 
     public DatabaseEnd logged(Optional<LogEntry> found) {
-        return edited(copy -> copy.lastWrite = found);
+        return copyWith(copy -> copy.lastWrite = found);
     }
 
     public DatabaseEnd withSize(long found) {
-        return edited(copy -> copy.bytes = found);
+        return copyWith(copy -> copy.bytes = found);
     }
 
     public DatabaseEnd withClusterVersion(Optional<Version> found) {
-        return edited(copy -> copy.clusterVersion = found);
+        return copyWith(copy -> copy.clusterVersion = found);
     }
 
     public DatabaseEnd reproducible(boolean found) {
-        return edited(copy -> copy.reproducible = found);
+        return copyWith(copy -> copy.reproducible = found);
     }
 
-    private DatabaseEnd edited(Consumer<Draft> edit) {
-        var copy = new Draft();
+    private DatabaseEnd copyWith(Consumer<Builder> edit) {
+        var copy = new Builder();
         edit.accept(copy);
         return new DatabaseEnd(
                 revision,
@@ -141,7 +141,7 @@ public record DatabaseEnd(
                 copy.members);
     }
 
-    private final class Draft {
+    private final class Builder {
         Shared shared = DatabaseEnd.this.shared;
         Set<MemberId> learners = DatabaseEnd.this.learners;
         List<Alarm> alarms = DatabaseEnd.this.alarms;

@@ -50,20 +50,20 @@ public record DependentUnits(List<Unit> units, boolean complete) {
         }
     }
 
-    public static DependentUnits on(Address host, ClusterState seen) {
+    public static DependentUnits findOnHost(Address host, ClusterState seen) {
         return seen.facts(host).map(HostView.Facts::dependents).orElse(NONE);
     }
 
-    public Optional<Unit> named(String name) {
+    public Optional<Unit> findUnit(String name) {
         return units.stream().filter(unit -> unit.name().equals(name)).findFirst();
     }
 
-    public List<String> names(Predicate<Unit> which) {
+    public List<String> listNames(Predicate<Unit> which) {
         return units.stream().filter(which).map(Unit::name).toList();
     }
 
     /// Returns the services that start an unmasked etcd whenever they start.
-    public List<String> startingEtcd() {
-        return names(unit -> unit.startsEtcd() && unit.kind() != Kind.PASSIVE);
+    public List<String> listEtcdStarters() {
+        return listNames(unit -> unit.startsEtcd() && unit.kind() != Kind.PASSIVE);
     }
 }

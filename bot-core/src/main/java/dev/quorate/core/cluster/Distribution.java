@@ -7,8 +7,12 @@ import java.util.stream.Stream;
 
 /// A Kubernetes distribution that manages etcd's members itself and has its own repair procedures.
 public enum Distribution {
-    K3S("k3s", "`kubectl delete node NAME`", reset("k3s", ""), reset("k3s", " --cluster-reset-restore-path=SNAPSHOT")),
-    RKE2("rke2", K3S.removal, reset("rke2", ""), reset("rke2", " --cluster-reset-restore-path=SNAPSHOT")),
+    K3S(
+            "k3s",
+            "`kubectl delete node NAME`",
+            resetCommand("k3s", ""),
+            resetCommand("k3s", " --cluster-reset-restore-path=SNAPSHOT")),
+    RKE2("rke2", K3S.removal, resetCommand("rke2", ""), resetCommand("rke2", " --cluster-reset-restore-path=SNAPSHOT")),
     K0S("k0s", "`k0s etcd leave --peer-address ADDRESS`", "`k0s restore ARCHIVE` with an archive of `k0s backup`"),
     TALOS(
             "Talos",
@@ -39,7 +43,7 @@ public enum Distribution {
         this.restore = restore;
     }
 
-    private static String reset(String program, String more) {
+    private static String resetCommand(String program, String more) {
         return "`" + program + " server --cluster-reset" + more + "`";
     }
 
@@ -51,7 +55,7 @@ public enum Distribution {
     }
 
     /// One host is enough to identify the distribution for all, including those that are down.
-    public static Optional<Distribution> in(ClusterState seen) {
+    public static Optional<Distribution> detect(ClusterState seen) {
         return seen.hosts().stream()
                 .flatMap(host -> host.seen().stream())
                 .flatMap(facts ->
@@ -79,7 +83,7 @@ public enum Distribution {
     }
 
     public String recovering() {
-        return using(recovery);
+        return describeProcedure(recovery);
     }
 
     /// Its own way to do what this runbook was asked for.
@@ -92,7 +96,7 @@ public enum Distribution {
         }
         if (!quorum) {
             return "If most members are gone for good: "
-                    + using(runbook.equals("restore-cluster") ? restore : recovery);
+                    + describeProcedure(runbook.equals("restore-cluster") ? restore : recovery);
         }
         return switch (runbook) {
             case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
@@ -102,12 +106,12 @@ public enum Distribution {
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "
-                        + using(restore);
+                        + describeProcedure(restore);
             default -> changingMembers();
         };
     }
 
-    private static String using(String command) {
+    private static String describeProcedure(String command) {
         return "First copy etcd's data on every node to a safe place, and find the newest. Then use " + command
                 + " as its manual says. The manual has you delete etcd's data on the other nodes, and may want the data"
                 + " directory of that node empty too.";

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 /// dozens of warnings while it shuts down.
 public final class FatalLine {
     /// etcd's fatal messages, and systemd's reason for ending it. A removed member logs its exit as a mere warning.
-    private static final List<Pattern> ENDINGS = patterns(
+    private static final List<Pattern> ENDINGS = compileAll(
             "\"level\":\"(fatal|panic)\"| C \\| |(^| )(panic|fatal error): |flag provided but not defined"
                     + "|\"msg\":\"server error\"|has been permanently removed",
             "Failed at step |oom-kill|OOM killer|Killed process \\d+ \\(etcd|start(-pre)? operation timed out");
     /// etcd's errors, its failures to reach peers, and at last the mere exit.
-    private static final List<Pattern> ERRORS = patterns(
+    private static final List<Pattern> ERRORS = compileAll(
             "\"level\":\"error\"| E \\| |^Error: ",
             "\"level\":\"warn\".*\"error\":| W \\| ",
             "status=[1-9]",
@@ -34,9 +34,9 @@ public final class FatalLine {
         var own = log.stream()
                 .filter(line -> line.source() != LogLine.Source.KUBELET)
                 .toList();
-        var last = Stream.concat(own.stream().filter(FatalLine::isEnding), beforeExit(own).stream())
+        var last = Stream.concat(own.stream().filter(FatalLine::isEnding), findLineBeforeExit(own).stream())
                 .max(Comparator.comparing(LogLine::at));
-        return last.map(end -> best(
+        return last.map(end -> findBestMatch(
                         ENDINGS,
                         own.stream()
                                 .filter(line -> line.at().isAfter(end.at().minus(ONE_END)))
@@ -47,7 +47,7 @@ public final class FatalLine {
 
     /// Returns that line, or else the most telling error.
     public static Optional<String> orError(List<String> lines) {
-        return best(ENDINGS, lines, line -> line).or(() -> best(ERRORS, lines, line -> line));
+        return findBestMatch(ENDINGS, lines, line -> line).or(() -> findBestMatch(ERRORS, lines, line -> line));
     }
 
     private static boolean isEnding(LogLine line) {
@@ -55,7 +55,7 @@ public final class FatalLine {
     }
 
     /// The journal gets the lines of etcd 3.4 without their level, and a wrapper's have none.
-    private static Optional<LogLine> beforeExit(List<LogLine> log) {
+    private static Optional<LogLine> findLineBeforeExit(List<LogLine> log) {
         return log.reversed().stream()
                 .dropWhile(line -> !EXIT.matcher(line.text()).find())
                 .skip(1)
@@ -64,14 +64,14 @@ public final class FatalLine {
                         && (line.isTrouble() || line.text().equals(line.message())));
     }
 
-    private static <T> Optional<T> best(List<Pattern> kinds, List<T> lines, Function<T, String> text) {
+    private static <T> Optional<T> findBestMatch(List<Pattern> kinds, List<T> lines, Function<T, String> text) {
         return kinds.stream()
                 .flatMap(kind -> lines.reversed().stream()
                         .filter(line -> kind.matcher(text.apply(line)).find()))
                 .findFirst();
     }
 
-    private static List<Pattern> patterns(String... kinds) {
+    private static List<Pattern> compileAll(String... kinds) {
         return Stream.of(kinds).map(Pattern::compile).toList();
     }
 }

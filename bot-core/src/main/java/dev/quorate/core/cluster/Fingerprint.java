@@ -152,14 +152,15 @@ public record Fingerprint(SortedMap<String, String> facts) {
             case HostView.Reached(_, _, var seen) -> {
                 facts.put("machine/" + at, seen.machineId());
                 facts.put("boot/" + at, seen.bootId());
-                facts.put("data/" + at, data(seen));
+                facts.put("data/" + at, describeData(seen));
                 switch (seen.owner()) {
                     case HostView.Unit(var unit) -> {
                         facts.put(
-                                "unit/" + at, unit.name() + " " + settings(unit).substring(0, 16));
+                                "unit/" + at,
+                                unit.name() + " " + hashSettings(unit).substring(0, 16));
                         // A container counts as starting during its first seconds, although its member may be serving.
                         var serves = unit.container().isPresent() && state.isServingAt(host.address());
-                        facts.put("run/" + at, runs(unit, serves));
+                        facts.put("run/" + at, describeRunState(unit, serves));
                         unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), RIVAL));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
@@ -170,18 +171,18 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     /// Coarse on purpose: a unit that crash-loops is "not up" at every instant of its loop.
-    private static String runs(HostView.UnitFacts unit, boolean serves) {
+    private static String describeRunState(HostView.UnitFacts unit, boolean serves) {
         return unit.masked() ? "masked" : serves || unit.activeState().equals("active") ? "up" : "not up";
     }
 
-    private static String data(HostView.Facts seen) {
+    private static String describeData(HostView.Facts seen) {
         return seen.data()
                 .map(data -> data.path() + " "
                         + data.wal().map(wal -> "of " + wal.member()).orElse("without a log"))
                 .orElse("unknown");
     }
 
-    private static String settings(HostView.UnitFacts unit) {
+    private static String hashSettings(HostView.UnitFacts unit) {
         var text = new StringBuilder(unit.fragmentPath()).append('\n').append(unit.user());
         unit.dropIns().forEach(dropIn -> text.append('\n').append(dropIn));
         unit.loadedDropIns().forEach(path -> text.append("\nloaded ").append(path));
@@ -190,7 +191,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         text.append('\n').append(key).append('=').append(value));
         unit.environmentFiles().forEach(file -> text.append('\n').append(file));
         unit.arguments().forEach(argument -> text.append('\n').append(argument));
-        unit.container().ifPresent(container -> text.append('\n').append(settings(container)));
+        unit.container().ifPresent(container -> text.append('\n').append(containerText(container)));
         unit.configFile()
                 .ifPresent(file ->
                         text.append('\n').append(file.path()).append('\n').append(file.text()));
@@ -198,7 +199,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     /// Stored runs are compared with the hash of this text, so it must not change.
-    private static String settings(Container container) {
+    private static String containerText(Container container) {
         return "Container[engine=" + container.engine() + ", image=" + container.image() + ", command="
                 + container.command() + ", environment=" + container.environment() + ", mounts=" + container.mounts()
                 + ", unread=" + container.unread() + ", template=" + container.template() + "]";

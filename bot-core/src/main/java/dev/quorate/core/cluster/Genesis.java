@@ -35,7 +35,7 @@ public record Genesis(ClusterId clusterId, SortedMap<String, MemberId> memberIds
     /// has no peer URL, or two founders share a name or an id.
     public static Optional<Genesis> of(String token, List<Founder> founders) {
         var ids = new TreeMap<String, MemberId>();
-        founders.forEach(founder -> ids.put(founder.name(), member(founder, token)));
+        founders.forEach(founder -> ids.put(founder.name(), computeMemberId(founder, token)));
         var distinct = new HashSet<>(ids.values());
         return founders.isEmpty()
                         || distinct.size() < founders.size()
@@ -43,21 +43,21 @@ public record Genesis(ClusterId clusterId, SortedMap<String, MemberId> memberIds
                         || founders.stream()
                                 .anyMatch(founder -> founder.peerUrls().isEmpty())
                 ? Optional.empty()
-                : Optional.of(new Genesis(cluster(distinct), ids));
+                : Optional.of(new Genesis(computeClusterId(distinct), ids));
     }
 
-    private static MemberId member(Founder founder, String token) {
+    private static MemberId computeMemberId(Founder founder, String token) {
         var urls = founder.peerUrls().stream().map(Url::toString).sorted().collect(Collectors.joining());
-        return new MemberId(firstOfSha1((urls + token).getBytes(StandardCharsets.UTF_8)));
+        return new MemberId(sha1Prefix((urls + token).getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static ClusterId cluster(Collection<MemberId> members) {
+    private static ClusterId computeClusterId(Collection<MemberId> members) {
         var bytes = ByteBuffer.allocate(members.size() * Long.BYTES);
         members.stream().sorted().forEach(member -> bytes.putLong(member.value()));
-        return new ClusterId(firstOfSha1(bytes.array()));
+        return new ClusterId(sha1Prefix(bytes.array()));
     }
 
-    private static long firstOfSha1(byte[] bytes) {
+    private static long sha1Prefix(byte[] bytes) {
         try {
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
                     .getLong();

@@ -83,19 +83,19 @@ public final class Guard {
         return switch (change) {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
-                unseenMajority(now)
-                        .or(() -> quorum(guarded, now))
-                        .or(() -> leader(guarded, now))
-                        .or(() -> alarms(guarded, now))
-                        .or(() -> membership(guarded, now, ours))
-                        .or(() -> promotion(guarded, now))
+                checkVisibleQuorum(now)
+                        .or(() -> checkQuorum(guarded, now))
+                        .or(() -> checkLeader(guarded, now))
+                        .or(() -> checkAlarms(guarded, now))
+                        .or(() -> checkPendingChanges(guarded, now, ours))
+                        .or(() -> checkPromotion(guarded, now))
                         .or(() -> duringUpgrade(guarded, now))
-                        .or(() -> server(guarded, now));
+                        .or(() -> checkServerVerdict(guarded, now));
         };
     }
 
     /// Some member has just read from a quorum. So at least one of the voters that seem to be down still votes.
-    private static Optional<Objection> unseenMajority(ClusterHealth.Clear now) {
+    private static Optional<Objection> checkVisibleQuorum(ClusterHealth.Clear now) {
         var silent = now.voters().stream()
                 .filter(voter -> !now.healthy(voter))
                 .map(Member::where)
@@ -109,7 +109,7 @@ public final class Guard {
                         Remedy.beforeAskingAgain("Stop nothing. Check the way from my host to their client ports.")));
     }
 
-    private static Optional<Objection> quorum(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkQuorum(Change.Guarded change, ClusterHealth.Clear now) {
         var arithmetic = Arithmetic.of(now);
         var before = arithmetic.quorum();
         var during = arithmetic.during(change);
@@ -122,10 +122,11 @@ public final class Guard {
                     + " voters would be healthy, and a quorum needs " + during.majority() + ".";
             return change instanceof Change.Stop && before.voters() <= 2
                     ? object(Reason.OUTAGE, "That would cause an outage: " + left)
-                    : Optional.of(forWantOfVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
+                    : Optional.of(
+                            objectToMissingVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
         }
         if (change instanceof Change.RemoveMember(var id) && spendsHealthyVote(id, arithmetic)) {
-            return Optional.of(forWantOfVotes(
+            return Optional.of(objectToMissingVotes(
                     Reason.SPENDS_VOTE,
                     "That would remove a healthy voter while another one is down: " + before.tally() + ".",
                     now));
@@ -133,7 +134,7 @@ public final class Guard {
         return Optional.empty();
     }
 
-    private static Objection forWantOfVotes(Reason reason, String why, ClusterHealth.Clear now) {
+    private static Objection objectToMissingVotes(Reason reason, String why, ClusterHealth.Clear now) {
         return now.voters().stream()
                 .filter(voter -> !now.healthy(voter))
                 .findFirst()
@@ -151,14 +152,14 @@ public final class Guard {
                 && arithmetic.seats().stream().anyMatch(seat -> seat.id().equals(id) && seat.voter() && seat.healthy());
     }
 
-    private static Optional<Objection> leader(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkLeader(Change.Guarded change, ClusterHealth.Clear now) {
         if (now.leader().isNobody()) {
             return object(Reason.NO_QUORUM, "The cluster has no leader at this moment.");
         }
         return switch (change) {
             case Change.Stop(var id) ->
-                (id.equals(now.leader()) && canMoveItsLead(now)) ? isLeader(id) : Optional.empty();
-            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? isLeader(id) : Optional.empty();
+                (id.equals(now.leader()) && canTransferLeadership(now)) ? objectToLeader(id) : Optional.empty();
+            case Change.RemoveMember(var id) -> id.equals(now.leader()) ? objectToLeader(id) : Optional.empty();
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
                         ? Optional.empty()
@@ -169,18 +170,18 @@ public final class Guard {
     }
 
     /// etcd 2 cannot transfer leadership, so its leader is stopped and the others elect a new one.
-    private static boolean canMoveItsLead(ClusterHealth.Clear now) {
+    private static boolean canTransferLeadership(ClusterHealth.Clear now) {
         return !now.isAll(Generation.V2);
     }
 
-    private static Optional<Objection> isLeader(MemberId id) {
+    private static Optional<Objection> objectToLeader(MemberId id) {
         return object(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
     }
 
-    private static Optional<Objection> alarms(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkAlarms(Change.Guarded change, ClusterHealth.Clear now) {
         return now.alarms().stream()
-                .filter(alarm -> stops(alarm.kind(), change))
-                .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT || !parts(change, now))
+                .filter(alarm -> blocksChange(alarm.kind(), change))
+                .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT || !removesDivergentMember(change, now))
                 .findFirst()
                 .map(alarm -> new Objection(
                         Reason.ALARM,
@@ -189,12 +190,12 @@ public final class Guard {
                                         ? "the whole cluster"
                                         : "member " + alarm.member().hex()) + ".",
                         alarm.kind() == Alarm.Kind.NOSPACE
-                                ? Remedy.ask(BotCommand.FREE_SPACE).thenAskAgain()
-                                : whoIsRight(now)));
+                                ? Remedy.ofCommand(BotCommand.FREE_SPACE).thenAskAgain()
+                                : adviseOnCorruption(now)));
     }
 
     /// If a majority is proven to hold the same data, a member outside it may be stopped or removed.
-    private static boolean parts(Change.Guarded change, ClusterHealth.Clear now) {
+    private static boolean removesDivergentMember(Change.Guarded change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.Stop(var id) -> now.isOutsideMajority(id);
             case Change.RemoveMember(var id) -> now.isOutsideMajority(id);
@@ -202,7 +203,7 @@ public final class Guard {
         };
     }
 
-    private static Remedy whoIsRight(ClusterHealth.Clear now) {
+    private static Remedy adviseOnCorruption(ClusterHealth.Clear now) {
         if (now.agreeing().isEmpty()) {
             return Remedy.byHand(
                     "I see no majority with the same data, so I cannot tell which member is right. Do not change the"
@@ -212,7 +213,7 @@ public final class Guard {
         return now.voters().stream()
                 .filter(member -> now.isOutsideMajority(member.id()))
                 .findFirst()
-                .map(odd -> Remedy.ask(
+                .map(odd -> Remedy.ofCommand(
                                 odd.where() + " is not part of the majority that holds the same data.",
                                 BotCommand.replace(odd.address()))
                         .thenAskAgain())
@@ -220,7 +221,7 @@ public final class Guard {
     }
 
     /// A full database blocks adding a member, but not removing one. With corrupt data, no member can be trusted.
-    private static boolean stops(Alarm.Kind kind, Change.Guarded change) {
+    private static boolean blocksChange(Alarm.Kind kind, Change.Guarded change) {
         return switch (kind) {
             case NOSPACE -> isAdd(change);
             case CORRUPT -> !(change instanceof Change.MoveLeader);
@@ -234,25 +235,25 @@ public final class Guard {
 
     /// Allows one membership change at a time: the member added last must have started before the next change. A
     /// learner has no part in a move of the lead.
-    private static Optional<Objection> membership(Change.Guarded change, ClusterHealth.Clear now, Url ours) {
-        return heals(change, now)
+    private static Optional<Objection> checkPendingChanges(Change.Guarded change, ClusterHealth.Clear now, Url ours) {
+        return undoesPendingChange(change, now)
                 ? Optional.empty()
-                : foreignLearner(now, ours)
+                : checkForeignLearner(now, ours)
                         .filter(_ -> !(change instanceof Change.MoveLeader))
-                        .or(() -> unstarted(now))
-                        .or(() -> secondAdd(change, now));
+                        .or(() -> checkUnstartedVoter(now))
+                        .or(() -> checkSecondAdd(change, now));
     }
 
     /// Removing a learner, or a voter that never started, undoes a half-finished change. That holds no matter who
     /// started the change and what else is unfinished.
-    private static boolean heals(Change.Guarded change, ClusterHealth.Clear now) {
+    private static boolean undoesPendingChange(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.RemoveMember(var id)
                 && now.member(id)
                         .filter(member -> member.learner() || !member.started())
                         .isPresent();
     }
 
-    private static Optional<Objection> foreignLearner(ClusterHealth.Clear now, Url ours) {
+    private static Optional<Objection> checkForeignLearner(ClusterHealth.Clear now, Url ours) {
         return now.learners().stream()
                 .filter(member -> !member.hasPeerUrl(ours))
                 .findFirst()
@@ -260,10 +261,10 @@ public final class Guard {
                         Reason.UNFINISHED,
                         "There is a learner that this plan did not add, at " + member.where()
                                 + ". I change one member at a time.",
-                        takeOut(member)));
+                        adviseRemoval(member)));
     }
 
-    private static Optional<Objection> unstarted(ClusterHealth.Clear now) {
+    private static Optional<Objection> checkUnstartedVoter(ClusterHealth.Clear now) {
         return now.voters().stream()
                 .filter(member -> !member.started())
                 .findFirst()
@@ -271,15 +272,15 @@ public final class Guard {
                         Reason.UNFINISHED,
                         "Voter " + member.id() + " at " + member.where()
                                 + " was added but has never started. It still counts toward the quorum.",
-                        takeOut(member)));
+                        adviseRemoval(member)));
     }
 
-    private static Remedy takeOut(Member member) {
-        return Remedy.ask("If nobody is adding it right now, remove it.", BotCommand.remove(member.id()))
+    private static Remedy adviseRemoval(Member member) {
+        return Remedy.ofCommand("If nobody is adding it right now, remove it.", BotCommand.remove(member.id()))
                 .thenAskAgain();
     }
 
-    private static Optional<Objection> secondAdd(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkSecondAdd(Change.Guarded change, ClusterHealth.Clear now) {
         return now.learners().stream()
                 .filter(_ -> isAdd(change))
                 .findFirst()
@@ -287,10 +288,10 @@ public final class Guard {
                         Reason.UNFINISHED,
                         "The learner " + member.id() + " at " + member.where()
                                 + " is not a voter yet. I add one member at a time.",
-                        takeOut(member)));
+                        adviseRemoval(member)));
     }
 
-    private static Optional<Objection> promotion(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkPromotion(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.Promote(var url)
                 ? now.withPeerUrl(url)
                         .filter(member -> !now.healthy(member))
@@ -308,7 +309,7 @@ public final class Guard {
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));
         var isRestart = change instanceof Change.Stop || change instanceof Change.MoveLeader;
         var joins = isAdd(change) || change instanceof Change.Promote;
-        var repairs = now.isAll(Generation.V3) && (joins || parts(change, now));
+        var repairs = now.isAll(Generation.V3) && (joins || removesDivergentMember(change, now));
         return mixed && !isRestart && !repairs && !takesNoVote(change, now)
                 ? Optional.of(new Objection(
                         Reason.UPGRADE,
@@ -328,7 +329,7 @@ public final class Guard {
                 && now.healthyVoters().stream().noneMatch(member -> member.id().equals(id));
     }
 
-    private static Optional<Objection> server(Change.Guarded change, ClusterHealth.Clear now) {
+    private static Optional<Objection> checkServerVerdict(Change.Guarded change, ClusterHealth.Clear now) {
         return ServerVerdict.predicted(change, now).map(why -> new Objection(Reason.ETCD_REFUSES, why));
     }
 

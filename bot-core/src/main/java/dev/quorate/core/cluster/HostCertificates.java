@@ -33,19 +33,20 @@ public record HostCertificates(
     }
 
     /// A certificate with its key: the one that is in place, and the new one beside it.
-    public record KeyPair(TlsFiles.Pair files, Content current, Optional<Content> staged) {
+    public record KeyPair(TlsFiles.KeyPairPaths files, CertificateFile current, Optional<CertificateFile> staged) {
         public Use use() {
             return files.use();
         }
 
         /// Returns what is in place once the new files are.
-        public Content next() {
+        public CertificateFile stagedOrCurrent() {
             return staged.orElse(current);
         }
     }
 
     /// `keyFault` is a clause that says why the key is not known to belong to the certificate.
-    public record Content(String path, String keyPath, Optional<CertificateChain> chain, Optional<String> keyFault) {}
+    public record CertificateFile(
+            String path, String keyPath, Optional<CertificateChain> chain, Optional<String> keyFault) {}
 
     /// What new connections have shown.
     ///
@@ -63,7 +64,7 @@ public record HostCertificates(
         }
 
         /// Adds a handshake of the bot's. What the host has seen itself stays.
-        public Connections and(Use use, Contact contact) {
+        public Connections withHandshake(Use use, Contact contact) {
             if (!(contact instanceof Contact.Tls tls)) {
                 return this;
             }
@@ -73,11 +74,11 @@ public record HostCertificates(
         }
     }
 
-    public HostCertificates with(Connections made) {
+    public HostCertificates withConnections(Connections made) {
         return new HostCertificates(clock, pairs, authorities, authorityKey, hasKubeadm, others, isBusy, made);
     }
 
-    public Optional<KeyPair> pair(Use use) {
+    public Optional<KeyPair> findPair(Use use) {
         return pairs.stream().filter(pair -> pair.use() == use).findFirst();
     }
 
@@ -86,7 +87,7 @@ public record HostCertificates(
     }
 
     /// Returns the paths of all keys, and then those of all certificates.
-    public List<String> files() {
+    public List<String> listFiles() {
         return Stream.concat(
                         pairs.stream().map(pair -> pair.files().key()),
                         pairs.stream().map(pair -> pair.files().certificate()))
@@ -104,14 +105,14 @@ public record HostCertificates(
     public boolean showsItsFile(Use use) {
         var shown = connections.shown().get(use);
         return shown != null
-                && pair(use)
+                && findPair(use)
                         .flatMap(pair -> pair.current().chain())
                         .filter(chain -> chain.leaf().equals(shown.leaf()))
                         .isPresent();
     }
 
     /// Returns the earliest end among the current or the next certificates.
-    public Optional<Instant> firstEnd(Function<KeyPair, Content> which) {
+    public Optional<Instant> earliestExpiry(Function<KeyPair, CertificateFile> which) {
         return pairs.stream()
                 .flatMap(pair -> which.apply(pair).chain().stream())
                 .map(CertificateChain::until)
@@ -130,12 +131,13 @@ public record HostCertificates(
     }
 
     /// Returns a hash of the current or the next certificates, and of whether their keys fit.
-    public String fingerprint(Function<KeyPair, Content> which) {
+    public String fingerprint(Function<KeyPair, CertificateFile> which) {
         return Fingerprint.sha256(pairs.stream()
                 .map(which)
-                .map(content ->
-                        content.chain().map(CertificateChain::signatures).orElse("") + " "
-                                + content.keyFault().isEmpty())
+                .map(certificateFile -> certificateFile
+                                .chain()
+                                .map(CertificateChain::joinSignatures)
+                                .orElse("") + " " + certificateFile.keyFault().isEmpty())
                 .collect(Collectors.joining("\n")));
     }
 }

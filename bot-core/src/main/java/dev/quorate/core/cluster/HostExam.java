@@ -111,35 +111,35 @@ public record HostExam(
     }
 
     public HostExam with(Map<Role, Symptoms.Certificate> found) {
-        return edited(copy -> copy.certificates = found);
+        return copyWith(copy -> copy.certificates = found);
     }
 
     public HostExam with(FileSystem disk) {
-        return edited(copy -> copy.disks = List.of(disk));
+        return copyWith(copy -> copy.disks = List.of(disk));
     }
 
     public HostExam with(StartTrial tried) {
-        return edited(copy -> copy.nextStart = Optional.of(tried));
+        return copyWith(copy -> copy.nextStart = Optional.of(tried));
     }
 
     public HostExam with(Memory found) {
-        return edited(copy -> copy.memory = Optional.of(found));
+        return copyWith(copy -> copy.memory = Optional.of(found));
     }
 
     public HostExam with(EtcdProcess found) {
-        return edited(copy -> copy.process = Optional.of(found));
+        return copyWith(copy -> copy.process = Optional.of(found));
     }
 
     public HostExam with(HostTimes found, List<PeerConnection> open) {
-        return edited(copy -> copy.timeline = found).edited(copy -> copy.connections = open);
+        return copyWith(copy -> copy.timeline = found).copyWith(copy -> copy.connections = open);
     }
 
     public HostExam with(HostLookups found) {
-        return edited(copy -> copy.lookups = found);
+        return copyWith(copy -> copy.lookups = found);
     }
 
-    private HostExam edited(Consumer<Draft> edit) {
-        var copy = new Draft();
+    private HostExam copyWith(Consumer<Builder> edit) {
+        var copy = new Builder();
         edit.accept(copy);
         return new HostExam(
                 log,
@@ -156,7 +156,7 @@ public record HostExam(
                 copy.lookups);
     }
 
-    private final class Draft {
+    private final class Builder {
         Map<Role, Symptoms.Certificate> certificates = HostExam.this.certificates;
         List<FileSystem> disks = HostExam.this.disks;
         Optional<Memory> memory = HostExam.this.memory;

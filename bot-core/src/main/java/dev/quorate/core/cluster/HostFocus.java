@@ -13,15 +13,15 @@ public record HostFocus(Address address, String unit, String dataDirectory, Stri
 
     /// Returns the shell command that sets the member's data aside. It deletes and overwrites nothing.
     public String moveAside(String suffix) {
-        return move("", "." + suffix);
+        return moveCommand("", "." + suffix);
     }
 
     /// Returns the shell command that undoes `moveAside`.
-    public String moveBack(String suffix) {
-        return move("." + suffix, "");
+    public String moveBackCommand(String suffix) {
+        return moveCommand("." + suffix, "");
     }
 
-    private String move(String from, String to) {
+    private String moveCommand(String from, String to) {
         return Stream.of(dataDirectory + "/member", walDirectory)
                 .filter(path -> !path.isEmpty())
                 .map(path -> "mv -nT " + path + from + " " + path + to)

@@ -34,7 +34,7 @@ public record HostLookups(List<PathAccess> paths, Optional<Boolean> hasUser, Lis
         MISSING
     }
 
-    public List<String> paths(Use use, Access access) {
+    public List<String> findPaths(Use use, Access access) {
         return paths.stream()
                 .filter(one -> one.use() == use && one.access() == access)
                 .map(PathAccess::path)
@@ -44,17 +44,17 @@ public record HostLookups(List<PathAccess> paths, Optional<Boolean> hasUser, Lis
     }
 
     /// The directories that etcd's user may not enter, and then the files that it may not read.
-    public List<String> denied() {
+    public List<String> deniedPaths() {
         return Stream.of(Use.ENTER, Use.READ)
-                .flatMap(use -> paths(use, Access.DENIED).stream())
+                .flatMap(use -> findPaths(use, Access.DENIED).stream())
                 .toList();
     }
 
-    public List<String> missing() {
-        return paths(Use.READ, Access.MISSING);
+    public List<String> missingPaths() {
+        return findPaths(Use.READ, Access.MISSING);
     }
 
-    public boolean allows(String path) {
+    public boolean allowsPath(String path) {
         return paths.stream().anyMatch(one -> one.path().equals(path) && one.access() == Access.ALLOWED);
     }
 }

@@ -391,8 +391,9 @@ public sealed interface HostView {
         /// A setting that is a path, as the host sees it.
         public Optional<String> onHost(String variable) {
             return setting(variable)
-                    .flatMap(path ->
-                            container.isPresent() ? container.get().onHost(path) : Optional.of(Container.tidy(path)));
+                    .flatMap(path -> container.isPresent()
+                            ? container.get().onHost(path)
+                            : Optional.of(Container.normalizePath(path)));
         }
 
         /// Returns the directory of the log, if it is configured separately from `member`.
@@ -404,7 +405,7 @@ public sealed interface HostView {
 
         /// Returns the size at which the next start's database raises NOSPACE, or empty if the setting is no number.
         /// No setting or zero means etcd's default. A negative number means no quota: `Long.MAX_VALUE`.
-        public Optional<Long> readableQuota() {
+        public Optional<Long> parseQuota() {
             var text = setting("ETCD_QUOTA_BACKEND_BYTES")
                     .filter(value -> !value.isEmpty())
                     .orElse("0");
@@ -412,9 +413,9 @@ public sealed interface HostView {
                     .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes == 0 ? DEFAULT_QUOTA : bytes);
         }
 
-        /// Like `readableQuota`, with etcd's default in place of a setting that is no number.
+        /// Like `parseQuota`, with etcd's default in place of a setting that is no number.
         public long quota() {
-            return readableQuota().orElse(DEFAULT_QUOTA);
+            return parseQuota().orElse(DEFAULT_QUOTA);
         }
 
         /// Whether kubelet runs, so that it starts etcd as soon as the manifest is in its folder.

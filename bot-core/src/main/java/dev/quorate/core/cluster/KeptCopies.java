@@ -34,7 +34,7 @@ public record KeptCopies(ClusterState seen) {
     /// The snapshots that have more than this copy, the furthest first.
     public List<Snapshot> snapshotsAheadOf(Copy kept) {
         var catalog = seen.catalog();
-        var ahead = catalog.sound()
+        var ahead = catalog.undamaged()
                 .filter(snapshot ->
                         Copy.of(snapshot, seen.lineage()).isAheadOf(kept) && !catalog.isEmptiedSince(snapshot, kept))
                 .toList();
@@ -79,27 +79,29 @@ public record KeptCopies(ClusterState seen) {
                 + kept.extent().atMost() + " at most, but ";
         var warnings = new ArrayList<String>();
         snapshotsAheadOf(kept)
-                .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
-                        + " has " + words(Copy.of(snapshot, seen.lineage()), kept) + ". " + BotCommand.restore(snapshot)
+                .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.formatTime(snapshot.at(), seen)
+                        + " has " + describeRevision(Copy.of(snapshot, seen.lineage()), kept) + ". "
+                        + BotCommand.restore(snapshot)
                         + " may lose less."));
         Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))
                 .findFirst()
                 .ifPresent(copy -> warnings.add(start + copy.path() + " on " + copy.host() + " has "
-                        + words(Copy.of(copy, seen.lineage()), kept)
+                        + describeRevision(Copy.of(copy, seen.lineage()), kept)
                         + ". To go on from that instead, stop etcd on every host and rename each `member`"
                         + " directory that is there. Then rename that copy to `member`, and ask "
                         + BotCommand.recover(copy.host()) + "."));
         seen.before()
                 .filter(then -> Copy.of(then, seen.lineage()).isAheadOf(kept))
-                .ifPresent(then -> warnings.add(start + "I saw " + words(Copy.of(then, seen.lineage()), kept) + " at "
-                        + Copies.time(then.at(), seen)
+                .ifPresent(then -> warnings.add(start + "I saw " + describeRevision(Copy.of(then, seen.lineage()), kept)
+                        + " at "
+                        + Copies.formatTime(then.at(), seen)
                         + (setAside().isEmpty() ? "." : ". First look at " + String.join(", ", setAside()) + ".")));
         return warnings;
     }
 
     /// A restore may have let revisions go back, so a later copy can have the lower one.
-    private static String words(Copy ahead, Copy kept) {
+    private static String describeRevision(Copy ahead, Copy kept) {
         return "revision " + ahead.extent().revision()
                 + (ahead.extent().revision() > kept.extent().atMost() ? "" : " of the restored cluster");
     }

@@ -45,7 +45,7 @@ public record KeyCount(long revision, long keys, OptionalLong unleased, Optional
     }
 
     /// Returns `1 key` or `300 keys`.
-    public String words() {
+    public String describe() {
         return Amounts.count(keys, "key");
     }
 }

@@ -14,13 +14,13 @@ public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, b
         this(now, compacted, fall, false);
     }
 
-    /// Whether one count would keep the member from applying writes for too long. Its index also has the keys that were
-    /// deleted since the last compaction.
+    /// Whether one count would keep the member from applying writes for too long. Its index also has the keys that
+    /// were deleted since the last compaction.
     public static boolean isTooLargeToSearch(Metrics sample) {
         return of(sample)
                 .filter(known -> known.now.keys()
                                 + Math.min(sample.of(Metric.DELETES).orElse(0L), known.now.revision() - known.compacted)
-                        > KeySearch.LARGEST_INDEX)
+                        > MassDeletionSearch.LARGEST_INDEX)
                 .isPresent();
     }
 
@@ -34,11 +34,11 @@ public record KeyHistory(KeyCount now, long compacted, Optional<KeyFall> fall, b
 
     /// Searches the history. `keysAt` counts the keys at a revision, and is empty if that is compacted.
     public static KeyHistory read(KeyCount now, long compacted, LongFunction<OptionalLong> keysAt) {
-        return search(now, compacted, KeyReader.counting(keysAt));
+        return search(now, compacted, KeyReader.ofCounts(keysAt));
     }
 
     /// Searches the history, and leaves out the keys that went with a lease or a namespace.
     public static KeyHistory search(KeyCount now, long compacted, KeyReader keys) {
-        return new KeySearch(now, compacted, keys).history();
+        return new MassDeletionSearch(now, compacted, keys).searchHistory();
     }
 }

@@ -24,11 +24,12 @@ public record KeyLoss(
         var copies = new Copies(seen, health);
         return history(seen)
                 .flatMap(history -> Stream.concat(
-                                history.fall().stream(), watched(seen, health).map(Past.Deletion::fall).stream())
+                                history.fall().stream(),
+                                findRecordedDeletion(seen, health).map(Past.Deletion::fall).stream())
                         .filter(fall -> fall.before().isHalvedAt(history.now()))
                         .max(Comparator.comparing(KeyFall::isInBulk))
                         .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
-                        .or(() -> bySnapshots(seen, health, history)))
+                        .or(() -> findInSnapshots(seen, health, history)))
                 .filter(loss -> !loss.isOlderThan(FORGOTTEN))
                 .filter(_ -> copies.lost().isEmpty() && copies.unique().isEmpty());
     }
@@ -49,7 +50,7 @@ public record KeyLoss(
 
     /// Returns what is worth remembering of a fall between two samples of the metrics, once the history was searched.
     /// The metrics alone cannot tell the range of one Kubernetes namespace from any other.
-    public static Optional<KeyFall> confirming(KeyFall byMetrics, ClusterState searched) {
+    public static Optional<KeyFall> confirmFall(KeyFall byMetrics, ClusterState searched) {
         var history = history(searched);
         var byRange = Optional.of(byMetrics)
                 .filter(fall -> fall.isInBulk()
@@ -58,13 +59,14 @@ public record KeyLoss(
                 .max(Comparator.comparing(KeyFall::isInBulk));
     }
 
-    private static Optional<Past.Deletion> watched(ClusterState seen, ClusterHealth.Clear health) {
+    private static Optional<Past.Deletion> findRecordedDeletion(ClusterState seen, ClusterHealth.Clear health) {
         return seen.exam().past().deletion().filter(then -> then.cluster().equals(health.id()));
     }
 
-    private static Optional<KeyLoss> bySnapshots(ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
+    private static Optional<KeyLoss> findInSnapshots(
+            ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
         var now = history.now();
-        var counts = snapshots(seen, health)
+        var counts = listOwnSnapshots(seen, health)
                 .flatMap(one -> one.keyCount().stream())
                 .filter(count -> count.revision() <= now.revision())
                 .toList();
@@ -87,11 +89,11 @@ public record KeyLoss(
     }
 
     /// The sound snapshots that may be of this cluster, the newest first.
-    private static Stream<Snapshot> snapshots(ClusterState seen, ClusterHealth.Clear health) {
-        return seen.catalog().sound().filter(one -> mayBeOf(one, health));
+    private static Stream<Snapshot> listOwnSnapshots(ClusterState seen, ClusterHealth.Clear health) {
+        return seen.catalog().undamaged().filter(one -> mayBeOfCluster(one, health));
     }
 
-    private static boolean mayBeOf(Snapshot one, ClusterHealth.Clear health) {
+    private static boolean mayBeOfCluster(Snapshot one, ClusterHealth.Clear health) {
         return !one.isOfAnotherTool()
                 && one.provenance().cluster().orElse(health.id()).equals(health.id());
     }
@@ -107,15 +109,15 @@ public record KeyLoss(
 
     /// Whether this snapshot was saved after the deletion.
     public boolean isBefore(Snapshot snapshot) {
-        return snapshot.revision() >= fall.after().revision() && mayBeOf(snapshot, health);
+        return snapshot.revision() >= fall.after().revision() && mayBeOfCluster(snapshot, health);
     }
 
     /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.
     public Optional<Snapshot> snapshot() {
-        return snapshots(seen, health)
+        return listOwnSnapshots(seen, health)
                 .filter(one -> one.revision() <= before().revision())
                 .findFirst()
-                .map(seen.catalog()::beforeRecentLosses)
+                .map(seen.catalog()::findBeforeFirstLoss)
                 .filter(one -> one.keyCount()
                         .map(count -> count.isHalvedAt(history.now()))
                         .orElse(true));
@@ -134,7 +136,7 @@ public record KeyLoss(
     public boolean isNews() {
         return isAbrupt
                 && !isOlderThan(NEWS)
-                && snapshots(seen, health).noneMatch(one -> isBefore(one) && wasRequested(one.provenance()));
+                && listOwnSnapshots(seen, health).noneMatch(one -> isBefore(one) && wasRequested(one.provenance()));
     }
 
     private static boolean wasRequested(Provenance known) {
@@ -145,8 +147,8 @@ public record KeyLoss(
         };
     }
 
-    /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it, and
-    /// than the last write to the members' logs.
+    /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it,
+    /// and than the last write to the members' logs.
     private boolean isOlderThan(Duration age) {
         var written = seen.hosts().stream()
                 .flatMap(host -> host.data().flatMap(HostView.DataDirectory::times).stream()
@@ -154,8 +156,8 @@ public record KeyLoss(
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
         return Stream.of(
-                        snapshots(seen, health).filter(this::isBefore).map(Snapshot::at),
-                        watched(seen, health).stream()
+                        listOwnSnapshots(seen, health).filter(this::isBefore).map(Snapshot::at),
+                        findRecordedDeletion(seen, health).stream()
                                 .filter(then -> then.fall().after().revision()
                                         >= fall.after().revision())
                                 .map(Past.Deletion::at),

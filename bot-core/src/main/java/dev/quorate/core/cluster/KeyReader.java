@@ -8,11 +8,11 @@ import java.util.function.LongFunction;
 /// Reads the keys of one member, without their values. A key has one character for each of its bytes.
 public interface KeyReader {
     /// Empty if the revision is compacted.
-    OptionalLong count(long revision);
+    OptionalLong countKeys(long revision);
 
     /// Compares the next few hundred keys of one revision, from this key on, with a later revision. Empty if the
     /// first is compacted.
-    Optional<Page> gone(String from, long before, long after);
+    Optional<Page> readDeletedKeys(String from, long before, long after);
 
     boolean exists(String key);
 
@@ -21,15 +21,15 @@ public interface KeyReader {
     record Page(Map<String, Long> leases, Optional<String> next) {}
 
     /// For keys of which only the number is known.
-    static KeyReader counting(LongFunction<OptionalLong> keysAt) {
+    static KeyReader ofCounts(LongFunction<OptionalLong> keysAt) {
         return new KeyReader() {
             @Override
-            public OptionalLong count(long revision) {
+            public OptionalLong countKeys(long revision) {
                 return keysAt.apply(revision);
             }
 
             @Override
-            public Optional<Page> gone(String from, long before, long after) {
+            public Optional<Page> readDeletedKeys(String from, long before, long after) {
                 return Optional.of(new Page(Map.of(), Optional.empty()));
             }
 

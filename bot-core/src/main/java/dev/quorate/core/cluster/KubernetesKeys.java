@@ -21,7 +21,7 @@ public final class KubernetesKeys {
     private KubernetesKeys() {}
 
     /// Returns the key of the namespace whose deletion takes this key with it.
-    public static Optional<String> namespaceOf(String key) {
+    public static Optional<String> findNamespaceKey(String key) {
         var parts = NAMESPACED.matcher(key);
         return parts.matches()
                 ? Optional.of(Objects.requireNonNullElse(parts.group(2), parts.group(3)))

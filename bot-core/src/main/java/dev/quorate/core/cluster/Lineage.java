@@ -24,7 +24,7 @@ public record Lineage(
         long reached,
         Set<Address> heldDown,
         Map<String, ClusterId> setAside,
-        SnapshotUses snapshots) {
+        RecordedSnapshotUses snapshots) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -49,7 +49,7 @@ public record Lineage(
             long reached,
             Set<Address> heldDown,
             Map<String, ClusterId> setAside) {
-        this(had, own, reached, heldDown, setAside, SnapshotUses.NONE);
+        this(had, own, reached, heldDown, setAside, RecordedSnapshotUses.NONE);
     }
 
     /// The id of the data in this directory, if a restore has set it aside there.
@@ -148,11 +148,12 @@ public record Lineage(
         return host.unit()
                 .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER")
                         .flatMap(list -> Genesis.of(
-                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN), founders(list))));
+                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN),
+                                parseFounders(list))));
     }
 
     /// A member with several peer URLs is listed once for each.
-    private static List<Genesis.Founder> founders(String list) {
+    private static List<Genesis.Founder> parseFounders(String list) {
         return Arrays.stream(list.split(",", -1))
                 .map(seat -> List.of(seat.strip().split("=", 2)))
                 .collect(Collectors.groupingBy(

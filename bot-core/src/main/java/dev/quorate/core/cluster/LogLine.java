@@ -48,15 +48,16 @@ public record LogLine(Instant at, Source source, String text) {
 
     /// Returns what the line says, without its time and level. Of JSON that is the message and the error.
     public String message() {
-        var message = first(LEVEL).flatMap(_ -> first(MESSAGE));
+        var message = findField(LEVEL).flatMap(_ -> findField(MESSAGE));
         if (message.isEmpty()) {
-            return prefix().map(found -> text.substring(found.end()))
+            return findPrefix()
+                    .map(found -> text.substring(found.end()))
                     .orElse(text)
                     .strip();
         }
         var whole = message.get()
-                + first(TOOK).map(took -> " (" + took + ")").orElse("")
-                + first(ERROR).map(error -> ": " + error).orElse("");
+                + findField(TOOK).map(took -> " (" + took + ")").orElse("")
+                + findField(ERROR).map(error -> ": " + error).orElse("");
         return whole.replace("\\\"", "\"").replace("\\n", " ").strip();
     }
 
@@ -73,9 +74,9 @@ public record LogLine(Instant at, Source source, String text) {
     /// Whether it was logged as a warning or worse. Where a line has no level, whether it reads like one.
     public boolean isTrouble() {
         return source == Source.KERNEL
-                || first(LEVEL)
+                || findField(LEVEL)
                         .map(level -> !level.equals("info") && !level.equals("debug"))
-                        .or(() -> prefix().map(found -> found.group(1)).map("WECFP"::contains))
+                        .or(() -> findPrefix().map(found -> found.group(1)).map("WECFP"::contains))
                         .orElseGet(() -> ALARMING.matcher(text).find());
     }
 
@@ -84,11 +85,11 @@ public record LogLine(Instant at, Source source, String text) {
         return words.matcher(text).find() || words.matcher(message()).find();
     }
 
-    private Optional<String> first(Pattern field) {
+    private Optional<String> findField(Pattern field) {
         return field.matcher(text).results().findFirst().map(found -> found.group(1));
     }
 
-    private Optional<MatchResult> prefix() {
+    private Optional<MatchResult> findPrefix() {
         return Stream.of(PLAIN, RAFT, KLOG)
                 .flatMap(form -> form.matcher(text).results().limit(1))
                 .findFirst();

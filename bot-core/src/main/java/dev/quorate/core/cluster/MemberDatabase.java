@@ -24,7 +24,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// kubeadm's liveness probe kills etcd after 8 failures of 15 s.
     ///
-    /// @deprecated Use [#limitReachedBy].
+    /// @deprecated Use [#findExceededLimit].
     @Deprecated
     public static final Duration PROBE = Duration.ofMinutes(2);
 
@@ -138,16 +138,16 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         var revisions = Math.min(bytes / 64, Math.max(keys, Math.round((keys + history) * share)));
         var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
         var earlier = vitals().latest()
-                .flatMap(MemberDatabase::meanMillis)
+                .flatMap(MemberDatabase::meanDefragMillis)
                 .or(() -> seen.exam()
                         .latestSamples()
-                        .flatMap(other -> meanMillis(other).stream())
+                        .flatMap(other -> meanDefragMillis(other).stream())
                         .max(Long::compare))
                 .orElse(0L);
         return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));
     }
 
-    private static Optional<Long> meanMillis(Metrics sample) {
+    private static Optional<Long> meanDefragMillis(Metrics sample) {
         return sample.of(Metric.DEFRAGS)
                 .filter(count -> count > 0)
                 .map(count -> 1000 * sample.of(Metric.DEFRAG_SECONDS).orElse(0L) / count);
@@ -155,11 +155,11 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
 
     /// Whether its etcd may be ended during a pause this long.
     public boolean outlastsProbe(Duration pause) {
-        return limitReachedBy(pause).isPresent();
+        return findExceededLimit(pause).isPresent();
     }
 
     /// Where the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.
-    public Optional<PauseLimit> limitReachedBy(Duration pause) {
+    public Optional<PauseLimit> findExceededLimit(Duration pause) {
         var isPod = seen.facts(endpoint().address())
                 .map(facts -> switch (facts.owner()) {
                     case HostView.Unit(var unit) -> unit.isPod();
@@ -167,7 +167,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
                     case HostView.Nobody _ -> false;
                 })
                 .orElseGet(() -> servesKubernetes(seen).orElse(false));
-        return Distribution.in(seen)
+        return Distribution.detect(seen)
                 .or(() -> seen.exam().manager())
                 .flatMap(PauseLimit::of)
                 .or(() -> Optional.of(PauseLimit.KUBEADM).filter(_ -> isPod))

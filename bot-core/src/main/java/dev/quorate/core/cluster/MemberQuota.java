@@ -21,33 +21,33 @@ public record MemberQuota(long bytes, Source source) {
 
     /// `stopped` are the hosts that will serve no metrics by the time of the start. Planning must not count on more
     /// than the run will know.
-    public static MemberQuota on(Address host, ClusterState seen, Set<Address> stopped) {
-        var assumed = smallestBesides(host, seen, stopped)
+    public static MemberQuota forHost(Address host, ClusterState seen, Set<Address> stopped) {
+        var assumed = smallestOfOthers(host, seen, stopped)
                 .map(bytes -> new MemberQuota(bytes, Source.OTHER_MEMBERS))
                 .orElse(new MemberQuota(UnitFacts.DEFAULT_QUOTA, Source.DEFAULT));
-        return configured(host, seen)
+        return readFromSettings(host, seen)
                 .map(bytes -> new MemberQuota(bytes, Source.SETTINGS))
-                .or(() -> reported(host, seen)
+                .or(() -> readFromMetrics(host, seen)
                         .filter(bytes -> !stopped.contains(host) || bytes <= assumed.bytes)
                         .map(bytes -> new MemberQuota(bytes, Source.OWN_METRIC)))
                 .orElse(assumed);
     }
 
     /// Returns the smallest quota that is known of the other members.
-    public static Optional<Long> smallestBesides(Address host, ClusterState seen, Set<Address> stopped) {
+    public static Optional<Long> smallestOfOthers(Address host, ClusterState seen, Set<Address> stopped) {
         return Stream.concat(
                         seen.voterHosts().stream(),
                         seen.answered().stream().map(view -> view.endpoint().address()))
                 .filter(other -> !other.equals(host) && !stopped.contains(other))
-                .flatMap(other -> configured(other, seen).or(() -> reported(other, seen)).stream())
+                .flatMap(other -> readFromSettings(other, seen).or(() -> readFromMetrics(other, seen)).stream())
                 .min(Long::compare);
     }
 
     /// Whether some unit does not show its quota, so that the members' metrics are needed.
-    public static boolean isHiddenIn(ClusterState seen) {
+    public static boolean isAnyUnknown(ClusterState seen) {
         return seen.hosts().stream()
                 .filter(host -> host.unit().filter(unit -> !unit.masked()).isPresent())
-                .anyMatch(host -> configured(host.address(), seen).isEmpty());
+                .anyMatch(host -> readFromSettings(host.address(), seen).isEmpty());
     }
 
     /// Whether a write can raise NOSPACE on a file of this size: etcd adds the request's size before it compares.
@@ -56,7 +56,7 @@ public record MemberQuota(long bytes, Source source) {
     }
 
     /// A wrapper script or an image may set a quota that the unit does not show.
-    private static Optional<Long> configured(Address host, ClusterState seen) {
+    private static Optional<Long> readFromSettings(Address host, ClusterState seen) {
         var isInScript = seen.facts(host).stream()
                 .flatMap(facts -> facts.symptoms().scriptFlags().stream())
                 .anyMatch(word -> word.equals(VARIABLE) || word.equals("--quota-backend-bytes"));
@@ -64,7 +64,7 @@ public record MemberQuota(long bytes, Source source) {
                 .filter(unit -> !unit.masked())
                 .filter(unit -> unit.configFile().isPresent()
                         || (!isInScript && (unit.setting(VARIABLE).isPresent() || showsAllSettings(unit))))
-                .flatMap(UnitFacts::readableQuota);
+                .flatMap(UnitFacts::parseQuota);
     }
 
     private static boolean showsAllSettings(UnitFacts unit) {
@@ -73,7 +73,7 @@ public record MemberQuota(long bytes, Source source) {
                         .allMatch(container -> container.unread().isEmpty());
     }
 
-    private static Optional<Long> reported(Address host, ClusterState seen) {
+    private static Optional<Long> readFromMetrics(Address host, ClusterState seen) {
         return seen.endpoints().stream()
                 .map(EndpointView::endpoint)
                 .filter(url -> url.address().equals(host))

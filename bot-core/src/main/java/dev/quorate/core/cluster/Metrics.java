@@ -28,7 +28,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public record Series(Metric metric, MemberId peer, double upTo) {}
 
     public Metrics {
-        values = new PackedSeries(values);
+        values = new CompactMetricsMap(values);
     }
 
     /// Reads Prometheus' text format. Empty if the text does not come from an etcd server.
@@ -40,8 +40,8 @@ public record Metrics(Instant at, Map<Series, Double> values) {
                 .filter(line -> line.matches() && BY_NAME.containsKey(line.group(1)))
                 .limit(MOST_SERIES)
                 .forEach(line -> values.merge(
-                        series(line),
-                        value(line),
+                        parseSeries(line),
+                        parseValue(line),
                         line.group(1).matches("grpc_.*|etcd_cluster_version") ? Double::sum : (_, later) -> later));
         return Optional.of(new Metrics(at, values))
                 .filter(read -> read.of(Metric.COMMITTED).isPresent());
@@ -54,20 +54,20 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     }
 
     /// etcd has a series for each version that the cluster has had, with 1 for the present one and 0 for the others.
-    private static double value(MatchResult line) {
-        var minor = label(MINOR, Objects.requireNonNullElse(line.group(3), ""));
+    private static double parseValue(MatchResult line) {
+        var minor = findLabel(MINOR, Objects.requireNonNullElse(line.group(3), ""));
         return Double.parseDouble(line.group(4)) * minor.map(Integer::parseInt).orElse(1);
     }
 
-    private static Series series(MatchResult line) {
+    private static Series parseSeries(MatchResult line) {
         var labels = Objects.requireNonNullElse(line.group(3), "");
         return new Series(
                 Objects.requireNonNull(BY_NAME.get(line.group(1))),
-                label(PEER, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
-                label(BOUND, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
+                findLabel(PEER, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
+                findLabel(BOUND, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
     }
 
-    private static Optional<String> label(Pattern label, String labels) {
+    private static Optional<String> findLabel(Pattern label, String labels) {
         return label.matcher(labels).results().findFirst().map(found -> found.group(1));
     }
 

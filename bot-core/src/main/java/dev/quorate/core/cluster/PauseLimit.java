@@ -36,7 +36,7 @@ public enum PauseLimit {
     }
 
     /// A sentence without its period.
-    public String words() {
+    public String describe() {
         return effect + " after " + seconds + " s";
     }
 }

@@ -72,7 +72,7 @@ public record Provenance(
         private static final int NAME_LENGTH = 16;
 
         /// Returns the series of the bot that has these files. What it has fetched may be of any other.
-        public static Optional<String> seriesOf(List<Snapshot> files) {
+        public static Optional<String> findSeries(List<Snapshot> files) {
             return files.stream()
                     .map(Snapshot::provenance)
                     .filter(known -> known.maker != Maker.FETCH)
@@ -83,9 +83,9 @@ public record Provenance(
 
         /// Numbers follow the clock where they can, so a folder that was put back from a backup repeats none.
         public static Sequence next(List<Snapshot> files, Instant now, String sha256) {
-            var series = seriesOf(files)
+            var series = findSeries(files)
                     .orElseGet(() -> Fingerprint.sha256(now + sha256).substring(0, NAME_LENGTH));
-            var last = files.stream().mapToLong(Snapshot::number).max().orElse(0);
+            var last = files.stream().mapToLong(Snapshot::sequenceNumber).max().orElse(0);
             return new Sequence(series, Math.max(last + 1, now.toEpochMilli()));
         }
     }
@@ -119,7 +119,7 @@ public record Provenance(
     }
 
     /// Drops what another bot has proven.
-    public Provenance fetched() {
+    public Provenance asFetched() {
         return new Provenance(Maker.FETCH, cluster, hash, Optional.empty(), copy, held, origin, keys, keysLost);
     }
 
@@ -127,7 +127,7 @@ public record Provenance(
         return new Provenance(maker, cluster, hash, Optional.of(shown), copy, held, origin, keys, keysLost);
     }
 
-    public Provenance counted(KeyCount count) {
+    public Provenance withKeyCount(KeyCount count) {
         return new Provenance(maker, cluster, hash, proof, copy, held, origin, Optional.of(count), keysLost);
     }
 
@@ -151,21 +151,21 @@ public record Provenance(
         return new Provenance(maker, cluster, hash, proof, copy, held, known, keys, keysLost);
     }
 
-    public Provenance numbered(Sequence next) {
+    public Provenance withSequence(Sequence next) {
         return withOrigin(new Origin(Optional.of(next), purpose(), agreement()));
     }
 
-    public Provenance savedFor(Purpose known) {
+    public Provenance withPurpose(Purpose known) {
         return withOrigin(new Origin(sequence(), known, agreement()));
     }
 
-    public Provenance compared(MemberAgreement found) {
+    public Provenance withAgreement(MemberAgreement found) {
         return withOrigin(new Origin(sequence(), purpose(), Optional.of(found)));
     }
 
     /// Takes the hold and the purpose from another account of the same snapshot, where this one has none.
-    public Provenance completedBy(Provenance other) {
-        var known = purpose() == Purpose.UNKNOWN ? savedFor(other.purpose()) : this;
+    public Provenance fillGapsFrom(Provenance other) {
+        var known = purpose() == Purpose.UNKNOWN ? withPurpose(other.purpose()) : this;
         return other.held
                 .filter(_ -> held.isEmpty())
                 .map(why -> known.heldBecause(why, other.keysLost))

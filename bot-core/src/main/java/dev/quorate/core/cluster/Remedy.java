@@ -38,12 +38,12 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
         return byHand(work).thenAskAgain();
     }
 
-    public static Remedy ask(BotCommand command) {
-        return ask("", command);
+    public static Remedy ofCommand(BotCommand command) {
+        return ofCommand("", command);
     }
 
     /// `words` say what the command does, or when to use it.
-    public static Remedy ask(String words, BotCommand command) {
+    public static Remedy ofCommand(String words, BotCommand command) {
         return of(List.of(new Cure.Command(words, command)));
     }
 
@@ -60,18 +60,18 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
     }
 
     /// Adds an alternative to everything before it.
-    public Remedy or(String words, BotCommand command) {
-        return adding(new Cure.Command(words, command, Cure.Turn.INSTEAD));
+    public Remedy orCommand(String words, BotCommand command) {
+        return withCure(new Cure.Command(words, command, Cure.Turn.INSTEAD));
     }
 
     /// Adds a command for when everything before it is done.
-    public Remedy then(String words, BotCommand command) {
-        return adding(new Cure.Command(words, command, commands().isEmpty() ? Cure.Turn.NEXT : Cure.Turn.AFTERWARDS));
+    public Remedy thenCommand(String words, BotCommand command) {
+        return withCure(new Cure.Command(words, command, commands().isEmpty() ? Cure.Turn.NEXT : Cure.Turn.AFTERWARDS));
     }
 
     /// Adds words that are left out with the command before them, if that is refused.
-    public Remedy then(String words) {
-        return adding(new Cure.ByHand(words));
+    public Remedy thenByHand(String words) {
+        return withCure(new Cure.ByHand(words));
     }
 
     public Remedy thenAskAgain() {
@@ -88,7 +88,7 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
 
     /// Returns this remedy with the next step of a diagnosis at its end.
     public Remedy followedBy(List<Cure> step) {
-        var own = use == Use.UNLESS_DIAGNOSED ? List.<Cure>of() : withAskingAgain();
+        var own = use == Use.UNLESS_DIAGNOSED ? List.<Cure>of() : curesWithRetry();
         return new Remedy(
                 Use.INSTEAD, caution, Stream.concat(own.stream(), step.stream()).toList());
     }
@@ -103,14 +103,14 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
 
     /// Prints each cure, and each of its commands in backticks, on a line of its own.
     public String text() {
-        var steps = withAskingAgain().stream()
+        var steps = curesWithRetry().stream()
                 .flatMap(cure -> cure.spelledOut().stream())
-                .map(Remedy::text)
+                .map(Remedy::formatCure)
                 .collect(Collectors.joining("\n"));
         return caution.isEmpty() ? steps : caution + " " + steps;
     }
 
-    private static String text(Cure cure) {
+    private static String formatCure(Cure cure) {
         return cure instanceof Cure.Command(var words, var request, _) && words.isEmpty()
                 ? "Ask " + request + "."
                 : cure.introduction()
@@ -119,11 +119,11 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
 
     /// Prints it as whole sentences, to be part of a longer text.
     public String inOneLine() {
-        var steps = withAskingAgain().stream()
+        var steps = curesWithRetry().stream()
                 .flatMap(cure -> cure.spelledOut().stream())
                 .map(cure -> cure instanceof Cure.Command(var words, var request, _)
                         ? (words + " Ask " + request + ".").strip()
-                        : text(cure).replace('\n', ' '))
+                        : formatCure(cure).replace('\n', ' '))
                 .collect(Collectors.joining(" "));
         return caution.isEmpty() ? steps : caution + " " + steps;
     }
@@ -133,16 +133,16 @@ public record Remedy(Use use, String caution, List<Cure> cures) {
         return text();
     }
 
-    private List<Cure> withAskingAgain() {
+    private List<Cure> curesWithRetry() {
         if (use != Use.BEFORE_ASKING_AGAIN) {
             return cures;
         }
         return cures.size() == 1 && cures.getFirst() instanceof Cure.ByHand(var words, var lines) && lines.isEmpty()
                 ? List.of(new Cure.ByHand(words + " " + ASK_AGAIN))
-                : then(ASK_AGAIN).cures();
+                : thenByHand(ASK_AGAIN).cures();
     }
 
-    private Remedy adding(Cure cure) {
+    private Remedy withCure(Cure cure) {
         return withCures(Stream.concat(cures.stream(), Stream.of(cure)).toList());
     }
 }

@@ -12,16 +12,16 @@ public final class ServerVerdict {
     public static Optional<String> predicted(Change change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.AddLearner _ ->
-                noLearners(now).or(() -> learnerVerdict(now)).or(() -> addVerdict(now));
-            case Change.AddVoter _ -> startedVerdict(now).or(() -> addVerdict(now));
-            case Change.RemoveMember(var id) -> removeVerdict(id, now);
-            case Change.Promote(var url) -> now.withPeerUrl(url).flatMap(member -> promoteVerdict(member, now));
+                checkLearnerSupport(now).or(() -> checkLearnerLimit(now)).or(() -> checkAdd(now));
+            case Change.AddVoter _ -> checkStartedMembers(now).or(() -> checkAdd(now));
+            case Change.RemoveMember(var id) -> checkRemove(id, now);
+            case Change.Promote(var url) -> now.withPeerUrl(url).flatMap(member -> checkPromote(member, now));
             case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _, Change.MoveLeader _ ->
                 Optional.empty();
         };
     }
 
-    private static Optional<String> noLearners(ClusterHealth.Clear now) {
+    private static Optional<String> checkLearnerSupport(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .filter(version -> !version.hasLearners())
                 .findFirst()
@@ -35,16 +35,16 @@ public final class ServerVerdict {
     }
 
     /// 3.4 and 3.5 allow one learner; from 3.6 on more, which we do not use.
-    private static Optional<String> learnerVerdict(ClusterHealth.Clear now) {
+    private static Optional<String> checkLearnerLimit(ClusterHealth.Clear now) {
         return now.learners().isEmpty()
                 ? Optional.empty()
                 : Optional.of("etcd will refuse it: there is a learner already.");
     }
 
-    private static Optional<String> addVerdict(ClusterHealth.Clear now) {
+    private static Optional<String> checkAdd(ClusterHealth.Clear now) {
         var voters = now.voters().size();
         var connected = now.healthyVoters().size();
-        var strictest = strictest(now);
+        var strictest = findStrictestVersion(now);
         var needed = strictest.addsWithQuorumOnly() ? new Quorum(voters + 1, 0).majority() : voters;
         return voters == 1 || connected >= needed || skipsReconfigCheck(now)
                 ? Optional.empty()
@@ -52,7 +52,7 @@ public final class ServerVerdict {
                         + " voters are connected, it wants " + needed + ".");
     }
 
-    private static Optional<String> startedVerdict(ClusterHealth.Clear now) {
+    private static Optional<String> checkStartedMembers(ClusterHealth.Clear now) {
         var started = now.voters().stream().filter(Member::started).count();
         var needed = new Quorum(now.voters().size() + 1, 0).majority();
         return now.voters().size() == 1 || started >= needed || skipsReconfigCheck(now)
@@ -60,7 +60,7 @@ public final class ServerVerdict {
                 : Optional.of("etcd will refuse it: not enough started members.");
     }
 
-    private static Optional<String> removeVerdict(MemberId id, ClusterHealth.Clear now) {
+    private static Optional<String> checkRemove(MemberId id, ClusterHealth.Clear now) {
         var target = now.member(id);
         if (target.isEmpty() || target.get().learner() || skipsReconfigCheck(now)) {
             return Optional.empty();
@@ -81,7 +81,7 @@ public final class ServerVerdict {
 
     /// Only the leader knows a learner's progress. To be safe, a learner that does not answer is assumed to lag. One
     /// that answers catches up in moments, so the run waits for that instead of predicting it.
-    private static Optional<String> promoteVerdict(Member member, ClusterHealth.Clear now) {
+    private static Optional<String> checkPromote(Member member, ClusterHealth.Clear now) {
         if (member.voter()) {
             return Optional.of("etcd will refuse it: it is a voter, and only a learner is promoted.");
         }
@@ -96,7 +96,7 @@ public final class ServerVerdict {
 
     /// Returns the strictest version, because any healthy member may serve the call: the oldest that requires every
     /// voter to be connected, otherwise the oldest.
-    private static Version strictest(ClusterHealth.Clear now) {
+    private static Version findStrictestVersion(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .min(Comparator.comparing(Version::addsWithQuorumOnly).thenComparing(Comparator.naturalOrder()))
                 .orElse(new Version(3, 4, 0));

@@ -105,7 +105,7 @@ public record Snapshot(
     }
 
     /// Returns `5 min old`, or says that the date cannot be right.
-    public String ageInWords(Instant now) {
+    public String describeAge(Instant now) {
         return isDatedAfter(now) ? "dated in the future" : age(now) + " old";
     }
 
@@ -131,7 +131,7 @@ public record Snapshot(
     }
 
     /// Its place in the order of taking, or 0 if it has none.
-    public long number() {
+    public long sequenceNumber() {
         return provenance.sequence().map(Provenance.Sequence::number).orElse(0L);
     }
 }

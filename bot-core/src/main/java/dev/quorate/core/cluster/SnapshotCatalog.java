@@ -49,24 +49,28 @@ public final class SnapshotCatalog {
     }
 
     public SnapshotCatalog(
-            List<Snapshot> files, Optional<ScheduleState.OffSite> offSite, Lineage lineage, Instant now) {
+            List<Snapshot> files,
+            Optional<SnapshotScheduleState.OffSiteListing> offSite,
+            Lineage lineage,
+            Instant now) {
         this.lineage = lineage;
         files.forEach(file -> onDisk.add(file.fileName()));
         var ordered = new SnapshotOrder(lineage, now)
-                .newestFirst(offSite.map(listed -> joined(files, listed)).orElse(files).stream()
+                .newestFirst(offSite.map(listed -> mergeWithOffSite(files, listed)).orElse(files).stream()
                         .map(this::withPurpose)
                         .toList());
-        var losses = new SnapshotLosses(
-                ordered.reversed().stream().filter(SnapshotCatalog::isEvidence).toList());
-        all = ordered.stream().map(losses::marked).toList();
+        var losses = new DataLossFinder(ordered.reversed().stream()
+                .filter(SnapshotCatalog::isTrustworthy)
+                .toList());
+        all = ordered.stream().map(losses::withHold).toList();
         held = all.stream()
-                .filter(one -> isEvidence(one) && one.provenance().held().isPresent())
+                .filter(one -> isTrustworthy(one) && one.provenance().held().isPresent())
                 .toList();
-        neededForTheirKeys = losses.neededForTheirKeys();
+        neededForTheirKeys = losses.namesToKeep();
         IntStream.range(0, all.size()).forEach(at -> positions.put(all.get(at).fileName(), at));
     }
 
-    private List<Snapshot> joined(List<Snapshot> files, ScheduleState.OffSite listed) {
+    private List<Snapshot> mergeWithOffSite(List<Snapshot> files, SnapshotScheduleState.OffSiteListing listed) {
         var byName = new LinkedHashMap<String, Snapshot>();
         listed.copies()
                 .forEach(copy ->
@@ -77,12 +81,12 @@ public final class SnapshotCatalog {
                 byName.put(file.fileName(), file.with(file.provenance().withoutCopy()));
             } else if (file.is(Proof.Kind.DAMAGED) && file.provenance().maker() != Provenance.Maker.FETCH) {
                 // It was sound when it was copied, and has rotted here since.
-                byName.put(file.fileName(), copy.with(copy.provenance().completedBy(file.provenance())));
+                byName.put(file.fileName(), copy.with(copy.provenance().fillGapsFrom(file.provenance())));
                 onDisk.remove(file.fileName());
             } else {
                 byName.put(
                         file.fileName(),
-                        file.with(file.provenance().copiedTo(listed.place()).completedBy(copy.provenance())));
+                        file.with(file.provenance().copiedTo(listed.place()).fillGapsFrom(copy.provenance())));
             }
         }
         return List.copyOf(byName.values());
@@ -90,11 +94,11 @@ public final class SnapshotCatalog {
 
     private Snapshot withPurpose(Snapshot one) {
         var purpose = lineage.snapshots().saved().get(one.fileName());
-        return purpose == null ? one : one.with(one.provenance().savedFor(purpose));
+        return purpose == null ? one : one.with(one.provenance().withPurpose(purpose));
     }
 
     /// Another tool's file may be of any age, and of any cluster.
-    private static boolean isEvidence(Snapshot one) {
+    private static boolean isTrustworthy(Snapshot one) {
         return !one.is(Proof.Kind.DAMAGED) && !one.isOfAnotherTool();
     }
 
@@ -104,11 +108,11 @@ public final class SnapshotCatalog {
     }
 
     /// Those without known damage, in the same order.
-    public Stream<Snapshot> sound() {
+    public Stream<Snapshot> undamaged() {
         return all.stream().filter(one -> !one.is(Proof.Kind.DAMAGED));
     }
 
-    public Optional<Snapshot> named(String fileName) {
+    public Optional<Snapshot> findByName(String fileName) {
         return Optional.ofNullable(positions.get(fileName)).map(all::get);
     }
 
@@ -126,7 +130,7 @@ public final class SnapshotCatalog {
     private Optional<Snapshot> latest(Predicate<Snapshot> among) {
         return Stream.of(Optional.<Flaw>empty(), Optional.of(Flaw.OTHER_CLUSTER), Optional.of(Flaw.EMPTY))
                 .flatMap(tolerated ->
-                        all.stream().filter(among).filter(one -> flaw(one).equals(tolerated)))
+                        all.stream().filter(among).filter(one -> findFlaw(one).equals(tolerated)))
                 .findFirst();
     }
 
@@ -135,27 +139,29 @@ public final class SnapshotCatalog {
     }
 
     /// The one to advise: `latest`, unless that is of a cluster that had lost its data.
-    public Optional<Snapshot> best() {
-        return latest().or(() -> sound().filter(one -> !wasReplaced(one)).findFirst())
-                .map(one -> betterThan(one).orElse(one));
+    public Optional<Snapshot> bestToRestore() {
+        return latest().or(() -> undamaged().filter(one -> !wasReplaced(one)).findFirst())
+                .map(one -> findBeforeLoss(one).orElse(one));
     }
 
     /// The newest that this bot has restored in a test.
     public Optional<Snapshot> lastRestored() {
-        return sound().filter(one -> isOnDisk(one) && one.is(Proof.Kind.RESTORED))
+        return undamaged()
+                .filter(one -> isOnDisk(one) && one.is(Proof.Kind.RESTORED))
                 .findFirst();
     }
 
     /// The newest whose data a majority of the voters had.
-    public Optional<Snapshot> lastAgreed() {
-        return sound().filter(one -> one.provenance()
+    public Optional<Snapshot> lastWithMajority() {
+        return undamaged()
+                .filter(one -> one.provenance()
                         .agreement()
                         .filter(MemberAgreement::isMajority)
                         .isPresent())
                 .findFirst();
     }
 
-    public Optional<Flaw> flaw(Snapshot one) {
+    public Optional<Flaw> findFlaw(Snapshot one) {
         var purpose = one.provenance().purpose();
         if (one.is(Proof.Kind.DAMAGED)) {
             return Optional.of(Flaw.DAMAGED);
@@ -168,7 +174,7 @@ public final class SnapshotCatalog {
             return Optional.of(Flaw.REPLACED);
         }
         if (purpose == Provenance.Purpose.BEFORE_REPAIR
-                && (betterThan(one).isPresent()
+                && (findBeforeLoss(one).isPresent()
                         || (one.hasCorruptAlarm() && olderThan(one).anyMatch(older -> !older.hasCorruptAlarm())))) {
             return Optional.of(Flaw.BAD_DATA);
         }
@@ -185,14 +191,14 @@ public final class SnapshotCatalog {
                 .isPresent();
     }
 
-    /// Whether people have given up its data by restoring another snapshot. A plan names its snapshot and the data that
-    /// it sets aside after the same moment.
+    /// Whether people have given up its data by restoring another snapshot. A plan names its snapshot and the data
+    /// that it sets aside after the same moment.
     public boolean wasReplaced(Snapshot one) {
-        var restored = lineage.snapshots().restored().flatMap(this::named);
-        if (restored.filter(source -> position(one) == position(source)).isPresent()) {
+        var restored = lineage.snapshots().restored().flatMap(this::findByName);
+        if (restored.filter(source -> positionOf(one) == positionOf(source)).isPresent()) {
             return false;
         }
-        return (restored.filter(source -> position(one) < position(source)).isPresent() && isSuperseded(one))
+        return (restored.filter(source -> positionOf(one) < positionOf(source)).isPresent() && isSuperseded(one))
                 || (one.provenance().maker() == Provenance.Maker.PLAN
                         && lineage.setAside().keySet().stream()
                                 .anyMatch(suffix ->
@@ -215,7 +221,7 @@ public final class SnapshotCatalog {
     /// Whether it is of an emptied cluster, and so no better than a copy that may be from before the loss.
     boolean isEmptiedSince(Snapshot one, Copy kept) {
         return isEmpty(one)
-                || lossBefore(one, true)
+                || findHeldBeforeLoss(one, true)
                         .filter(good -> good.provenance()
                                 .keysLost()
                                 .filter(lost -> lost.revision() <= kept.extent().revision())
@@ -224,23 +230,23 @@ public final class SnapshotCatalog {
     }
 
     /// Returns the snapshot from before a loss, if this one still lacks what was lost.
-    public Optional<Snapshot> betterThan(Snapshot one) {
-        return lossBefore(one, true).map(this::beforeRecentLosses);
+    public Optional<Snapshot> findBeforeLoss(Snapshot one) {
+        return findHeldBeforeLoss(one, true).map(this::findBeforeFirstLoss);
     }
 
     /// A loss may come in several waves. Returns the snapshot from before the first, which may be this one.
-    Snapshot beforeRecentLosses(Snapshot one) {
-        return lossBefore(one, false).map(this::beforeRecentLosses).orElse(one);
+    Snapshot findBeforeFirstLoss(Snapshot one) {
+        return findHeldBeforeLoss(one, false).map(this::findBeforeFirstLoss).orElse(one);
     }
 
-    private Optional<Snapshot> lossBefore(Snapshot one, boolean ofAnyAge) {
-        return heldBefore(one)
-                .filter(good -> lacks(one, good, ofAnyAge) && !isAccepted(good))
+    private Optional<Snapshot> findHeldBeforeLoss(Snapshot one, boolean ofAnyAge) {
+        return listHeldBefore(one)
+                .filter(good -> lacksDataOf(one, good, ofAnyAge) && !isLossAccepted(good))
                 .findFirst()
-                .map(good -> KeyDecline.best(heldWith(good, one)));
+                .map(good -> KeyCountTrend.pickNewestFull(listHeldForSameLoss(good, one)));
     }
 
-    private boolean lacks(Snapshot one, Snapshot good, boolean ofAnyAge) {
+    private boolean lacksDataOf(Snapshot one, Snapshot good, boolean ofAnyAge) {
         var lost = good.provenance().keysLost();
         var isRecent = Duration.between(lost.map(Provenance.KeysLost::at).orElse(good.at()), one.at())
                         .compareTo(RECENT)
@@ -252,14 +258,14 @@ public final class SnapshotCatalog {
         var isAmidTheLoss = lost.filter(end -> good.revision() < one.revision() && one.revision() < end.revision())
                         .flatMap(_ -> one.keyCount())
                         .isPresent()
-                && !KeyDecline.hasPercent(one, 90, good);
+                && !KeyCountTrend.hasPercentOfKeys(one, 90, good);
         return lacksKeys
                 || (isRecent && isAmidTheLoss)
                 || (isRecent && lost.isEmpty() && Copy.of(good, lineage).isAheadOf(Copy.of(one, lineage)));
     }
 
     /// Whoever asks for a snapshot after a deletion says that it was meant.
-    private boolean isAccepted(Snapshot good) {
+    private boolean isLossAccepted(Snapshot good) {
         return good.provenance()
                 .keysLost()
                 .filter(lost -> newerThan(good).stream()
@@ -269,18 +275,18 @@ public final class SnapshotCatalog {
     }
 
     /// Data that people have given up by a restore does not count as lost.
-    private Stream<Snapshot> heldBefore(Snapshot one) {
+    private Stream<Snapshot> listHeldBefore(Snapshot one) {
         return held.stream()
-                .filter(good -> position(good) > position(one))
+                .filter(good -> positionOf(good) > positionOf(one))
                 .filter(good -> good.provenance().keysLost().isPresent()
                         || !(Copy.of(good, lineage).isOutdatedBy(Copy.of(one, lineage))
                                 || isEmpty(good)
-                                || isInterlude(good)));
+                                || isOfPassingCluster(good)));
     }
 
     /// Whether it is of another cluster that answered at the endpoints for a while. An unknown id before all known
     /// ones may be from before this bot's time.
-    private boolean isInterlude(Snapshot one) {
+    private boolean isOfPassingCluster(Snapshot one) {
         return isOfAnotherCluster(one)
                 && olderThan(one)
                         .anyMatch(older -> older.provenance()
@@ -289,48 +295,48 @@ public final class SnapshotCatalog {
                                 .isPresent());
     }
 
-    private List<Snapshot> heldWith(Snapshot good, Snapshot before) {
+    private List<Snapshot> listHeldForSameLoss(Snapshot good, Snapshot before) {
         var lost = good.provenance().keysLost();
         return lost.isEmpty()
                 ? List.of(good)
-                : heldBefore(before)
+                : listHeldBefore(before)
                         .filter(other -> other.provenance().keysLost().equals(lost))
                         .toList();
     }
 
     /// Returns the held snapshots that whoever restores this one must hear of: the better one, and those of the last
     /// loss.
-    public List<Snapshot> lossesBefore(Snapshot one) {
-        var last = heldBefore(one).limit(1).flatMap(good -> heldWith(good, one).reversed().stream());
-        return Stream.concat(betterThan(one).stream(), last).distinct().toList();
+    public List<Snapshot> listLossesBefore(Snapshot one) {
+        var last = listHeldBefore(one).limit(1).flatMap(good -> listHeldForSameLoss(good, one).reversed().stream());
+        return Stream.concat(findBeforeLoss(one).stream(), last).distinct().toList();
     }
 
     /// Returns the older snapshot with the most keys, if this one lacks over a tenth of them.
-    public Optional<Snapshot> fullerThan(Snapshot one) {
+    public Optional<Snapshot> findWithMoreKeys(Snapshot one) {
         return olderThan(one)
                 .filter(older -> one.keyCount().isPresent()
-                        && !KeyDecline.hasPercent(one, 90, older)
-                        && flaw(older).isEmpty())
-                .max(Comparator.comparingLong(KeyDecline::keys));
+                        && !KeyCountTrend.hasPercentOfKeys(one, 90, older)
+                        && findFlaw(older).isEmpty())
+                .max(Comparator.comparingLong(KeyCountTrend::countUnleasedKeys));
     }
 
     /// Whether it is held, or has keys that may be vanishing.
     public boolean guardsAgainstLoss(Snapshot one) {
         return neededForTheirKeys.contains(one.fileName())
-                || named(one.fileName())
+                || findByName(one.fileName())
                         .flatMap(known -> known.provenance().held())
                         .isPresent();
     }
 
     public List<Snapshot> newerThan(Snapshot one) {
-        return all.subList(0, Math.max(0, position(one)));
+        return all.subList(0, Math.max(0, positionOf(one)));
     }
 
     private Stream<Snapshot> olderThan(Snapshot one) {
-        return all.stream().skip(position(one) + 1L).filter(SnapshotCatalog::isEvidence);
+        return all.stream().skip(positionOf(one) + 1L).filter(SnapshotCatalog::isTrustworthy);
     }
 
-    private int position(Snapshot one) {
+    private int positionOf(Snapshot one) {
         return positions.getOrDefault(one.fileName(), -1);
     }
 }

@@ -20,7 +20,7 @@ public sealed interface SnapshotLogin {
 
     /// `user` is the bot's own: the configured one, or the common name of its certificate. It is empty without both.
     record Fails(Cause cause, String user) implements SnapshotLogin {
-        public String clause() {
+        public String describeCause() {
             return switch (cause) {
                 case NO_CREDENTIALS -> "the snapshot has authentication enabled, and I have no user and password";
                 case NO_SUCH_USER -> "the snapshot has authentication enabled, and lacks my user " + user;
@@ -38,14 +38,14 @@ public sealed interface SnapshotLogin {
     }
 
     /// Empty if there is nothing to say.
-    default Optional<String> sentence() {
+    default Optional<String> describe() {
         return switch (this) {
             case Unknown _ -> Optional.empty();
             case NotNeeded(var neededNow) ->
                 neededNow ? Optional.of("Authentication is disabled in this snapshot.") : Optional.empty();
             case Unchecked _ -> Optional.of("I have not checked my password against this snapshot.");
             case Works _ -> Optional.of("My login works after a restore.");
-            case Fails fails -> Optional.of("I could not log in after a restore: " + fails.clause() + ".");
+            case Fails fails -> Optional.of("I could not log in after a restore: " + fails.describeCause() + ".");
         };
     }
 }

@@ -14,50 +14,50 @@ import java.util.stream.IntStream;
 /// Neither dates nor revisions are enough: a clock can be wrong, and a cluster can lose data. So snapshots are
 /// numbered. Those without a number are placed by their dates as long as these are credible, and otherwise by [Copy].
 record SnapshotOrder(Lineage lineage, Instant now) {
-    private record Dated(Snapshot snapshot, boolean isCredible) {}
+    private record DatedSnapshot(Snapshot snapshot, boolean isCredible) {}
 
     List<Snapshot> newestFirst(List<Snapshot> snapshots) {
         return snapshots.stream()
-                .collect(Collectors.groupingBy(this::kind, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(this::groupKey, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(this::inOrder)
-                .reduce(List.of(), this::merge)
+                .map(this::sortGroup)
+                .reduce(List.of(), this::mergeSorted)
                 .stream()
-                .map(Dated::snapshot)
+                .map(DatedSnapshot::snapshot)
                 .toList();
     }
 
     /// Snapshots without a number have only their dates, which compare among those of one kind.
-    private String kind(Snapshot one) {
+    private String groupKey(Snapshot one) {
         return one.provenance()
                 .sequence()
                 .map(_ -> "numbered")
                 .orElseGet(() -> one.isOfAnotherTool() + "/" + one.isDatedAfter(now));
     }
 
-    private List<Dated> inOrder(List<Snapshot> ofOneKind) {
+    private List<DatedSnapshot> sortGroup(List<Snapshot> ofOneKind) {
         var sorted = ofOneKind.stream()
-                .sorted(Comparator.comparingLong(Snapshot::number)
+                .sorted(Comparator.comparingLong(Snapshot::sequenceNumber)
                         .thenComparing(Snapshot::at)
                         .reversed())
                 .toList();
         return IntStream.range(0, sorted.size())
-                .mapToObj(at -> new Dated(sorted.get(at), isCredible(sorted, at)))
+                .mapToObj(at -> new DatedSnapshot(sorted.get(at), hasCredibleDate(sorted, at)))
                 .toList();
     }
 
-    private boolean isCredible(List<Snapshot> ofOneKind, int at) {
+    private boolean hasCredibleDate(List<Snapshot> ofOneKind, int at) {
         var one = ofOneKind.get(at);
         return !one.isDatedAfter(now)
                 && (at == 0 || !one.isDatedAfter(ofOneKind.get(at - 1).at()))
                 && (at == ofOneKind.size() - 1 || !ofOneKind.get(at + 1).isDatedAfter(one.at()));
     }
 
-    private List<Dated> merge(List<Dated> first, List<Dated> second) {
+    private List<DatedSnapshot> mergeSorted(List<DatedSnapshot> first, List<DatedSnapshot> second) {
         var left = new ArrayDeque<>(first);
         var right = new ArrayDeque<>(second);
-        var merged = new ArrayList<Dated>();
+        var merged = new ArrayList<DatedSnapshot>();
         while (!left.isEmpty() && !right.isEmpty()) {
             merged.add((isLater(right.getFirst(), left.getFirst()) ? right : left).removeFirst());
         }
@@ -66,7 +66,7 @@ record SnapshotOrder(Lineage lineage, Instant now) {
         return merged;
     }
 
-    private boolean isLater(Dated one, Dated other) {
+    private boolean isLater(DatedSnapshot one, DatedSnapshot other) {
         var byDate = one.snapshot.at().isAfter(other.snapshot.at());
         // The date of another tool's file is only the latest at which it can have been taken.
         if (one.isCredible && other.isCredible && !(byDate ? one : other).snapshot.isOfAnotherTool()) {

@@ -103,7 +103,7 @@ public record StartRequest(
     }
 
     /// Returns the start that puts the member back as it was before a recovery, apart from these hosts.
-    public StartRequest undoingRecovery(Optional<ClusterId> before, Set<Address> apartFrom) {
+    public StartRequest forRecoveryUndo(Optional<ClusterId> before, Set<Address> apartFrom) {
         return new StartRequest(
                 host, Kind.UNDO_RECOVERY, before, voters, apartFrom, fullAt, Optional.empty(), pending, approved);
     }

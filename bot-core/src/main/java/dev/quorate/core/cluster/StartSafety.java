@@ -60,41 +60,48 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     public Optional<Defect> defect() {
         return seen.data(host())
                 .flatMap(data -> data.wal().flatMap(log -> {
-                    if (new Electorate(seen, start, log.cluster()).hasBegunAnew(data)) {
+                    if (new ElectionSafety(seen, start, log.cluster()).hasBootstrappedAgain(data)) {
                         return Optional.of(Defect.EMPTY);
                     }
                     return isRemoved(log)
                             ? Optional.of(Defect.REMOVED)
-                            : copied(data).map(_ -> Defect.COPIED);
+                            : checkNotCopied(data).map(_ -> Defect.COPIED);
                 }));
     }
 
     public StartVerdict verdict() {
-        return seen.data(host()).map(this::objection).orElseGet(this::unread).orElseGet(StartVerdict.Safe::new);
+        return seen.data(host())
+                .map(this::checkData)
+                .orElseGet(this::reportUnreadData)
+                .orElseGet(StartVerdict.Safe::new);
     }
 
-    private Optional<StartVerdict> objection(DataDirectory data) {
+    private Optional<StartVerdict> checkData(DataDirectory data) {
         if (data.wal().isEmpty()) {
             if (data.hasProxy()) {
                 return Optional.empty();
             }
             return start.kind() == Kind.NEW_MEMBER && !hasVoted()
-                    ? unlisted()
-                    : forgetful(data.path() + " on " + host() + " holds no data of any member.");
+                    ? checkListedAsNew()
+                    : refuseForLostData(data.path() + " on " + host() + " holds no data of any member.");
         }
         var log = data.wal().get();
-        return identity(log).or(() -> switch (start.kind()) {
+        return checkIdentity(log).or(() -> switch (start.kind()) {
             case NEW_MEMBER -> Optional.empty();
-            case ALONE -> new Electorate(seen, start, log.cluster()).againstLoneStart();
+            case ALONE -> new ElectionSafety(seen, start, log.cluster()).checkLoneStart();
             // No election has taken place on a restored log, so the member has acknowledged nothing.
             case RESTORED ->
                 data.end().filter(end -> end.term() <= 1).isPresent()
                         ? Optional.empty()
-                        : readable(data).or(() -> beside(log));
-            case RECOVER -> readable(data).or(() -> beside(log));
-            case UNDO_RECOVERY -> readable(data).or(() -> empty(data, log)).or(() -> beside(log));
+                        : checkLogReadable(data).or(() -> checkAgainstOthers(log));
+            case RECOVER -> checkLogReadable(data).or(() -> checkAgainstOthers(log));
+            case UNDO_RECOVERY ->
+                checkLogReadable(data).or(() -> checkNotEmptied(data, log)).or(() -> checkAgainstOthers(log));
             case REJOIN ->
-                readable(data).or(() -> empty(data, log)).or(() -> copied(data)).or(() -> beside(log));
+                checkLogReadable(data)
+                        .or(() -> checkNotEmptied(data, log))
+                        .or(() -> checkNotCopied(data))
+                        .or(() -> checkAgainstOthers(log));
         });
     }
 
@@ -107,7 +114,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     /// A new member takes its id from whichever peer answers first. Without a quorum that may be a peer with old data,
     /// in whose list the host is still a voter.
-    private Optional<StartVerdict> unlisted() {
+    private Optional<StartVerdict> checkListedAsNew() {
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return Optional.empty();
         }
@@ -115,7 +122,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 && seen.hosts().stream()
                         .map(HostView::address)
                         .allMatch(other ->
-                                seen.facts(other).isPresent() || start.givenUp().contains(other) || answers(other))
+                                seen.facts(other).isPresent() || start.givenUp().contains(other) || isAnswering(other))
                 && seen.answered().stream().allMatch(this::expectsNewMember)
                 && seen.addresses().stream()
                         .filter(other -> !other.equals(host())
@@ -124,7 +131,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                                         .isPresent())
                         .filter(other ->
                                 seen.host(other).flatMap(Lineage::logOn).isPresent())
-                        .allMatch(this::answers);
+                        .allMatch(this::isAnswering);
         return isExpected
                 ? Optional.empty()
                 : Optional.of(new StartVerdict.Unknown(
@@ -133,7 +140,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                         Remedy.unlessDiagnosed("Bring back the quorum first. Ask `diagnose`.")));
     }
 
-    private boolean answers(Address host) {
+    private boolean isAnswering(Address host) {
         return seen.findAnswerAt(host).isPresent();
     }
 
@@ -142,75 +149,76 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 && listed.stream().anyMatch(member -> member.isAt(host()) && (member.learner() || !member.started()));
     }
 
-    private Optional<StartVerdict> identity(HostView.WalIdentity log) {
+    private Optional<StartVerdict> checkIdentity(HostView.WalIdentity log) {
         if (start.cluster().filter(id -> !id.equals(log.cluster())).isPresent()) {
-            return unsafe(
+            return refuseStart(
                     "The data on " + host() + " belongs to cluster " + log.cluster() + ", not to "
                             + start.cluster().get() + ".",
                     Remedy.diagnose(host()).withCaution("Keep etcd stopped there, and delete nothing."));
         }
         if (start.kind() != Kind.ALONE && isRemoved(log)) {
-            return unsafe(
+            return refuseStart(
                     "The data on " + host() + " belongs to member " + log.member()
                             + ", which is not in the member list.",
                     Remedy.diagnose(host()).withCaution("A removed member cannot return. Keep etcd stopped there."));
         }
-        return new Electorate(seen, start, log.cluster())
-                .startedWith(log)
-                .flatMap(other -> unsafe(
+        return new ElectionSafety(seen, start, log.cluster())
+                .findDuplicateMember(log)
+                .flatMap(other -> refuseStart(
                         host() + " and " + other + " both hold the data of member " + log.member() + ".",
                         Remedy.byHand(
                                 "One of them has the wrong disk or a copy. Keep etcd stopped on " + host() + ".")));
     }
 
-    private Optional<StartVerdict> readable(DataDirectory data) {
+    private Optional<StartVerdict> checkLogReadable(DataDirectory data) {
         if (data.damaged()) {
-            return forgetful("The write-ahead log on " + host() + " is damaged.");
+            return refuseForLostData("The write-ahead log on " + host() + " is damaged.");
         }
-        return data.end().isEmpty() ? unread() : Optional.empty();
+        return data.end().isEmpty() ? reportUnreadData() : Optional.empty();
     }
 
-    private Optional<StartVerdict> empty(DataDirectory data, HostView.WalIdentity log) {
-        return new Electorate(seen, start, log.cluster()).hasBegunAnew(data)
-                ? forgetful("The data on " + host() + " is empty: etcd has begun anew there under the member's old id.")
+    private Optional<StartVerdict> checkNotEmptied(DataDirectory data, HostView.WalIdentity log) {
+        return new ElectionSafety(seen, start, log.cluster()).hasBootstrappedAgain(data)
+                ? refuseForLostData(
+                        "The data on " + host() + " is empty: etcd has begun anew there under the member's old id.")
                 : Optional.empty();
     }
 
-    private Optional<StartVerdict> copied(DataDirectory data) {
+    private Optional<StartVerdict> checkNotCopied(DataDirectory data) {
         return data.times().filter(DataTimes::isOfACopy).isPresent()
-                ? forgetful("The data on " + host()
+                ? refuseForLostData("The data on " + host()
                         + " was copied there, and may lack writes that the member has acknowledged.")
                 : Optional.empty();
     }
 
-    private Optional<StartVerdict> beside(HostView.WalIdentity log) {
+    private Optional<StartVerdict> checkAgainstOthers(HostView.WalIdentity log) {
         return switch (seen.health()) {
-            case ClusterHealth.Clear health -> besideQuorum(new Copies(seen, health));
-            case ClusterHealth.NoQuorum _ -> new Electorate(seen, start, log.cluster()).againstElection();
+            case ClusterHealth.Clear health -> checkAgainstQuorum(new Copies(seen, health));
+            case ClusterHealth.NoQuorum _ -> new ElectionSafety(seen, start, log.cluster()).checkElection();
             case ClusterHealth.Blind _ ->
                 Optional.of(new StartVerdict.Unknown("The members do not agree on one cluster.", Remedy.diagnose()));
         };
     }
 
-    private Optional<StartVerdict> besideQuorum(Copies copies) {
+    private Optional<StartVerdict> checkAgainstQuorum(Copies copies) {
         return switch (copies.standing(host())) {
             case Copies.Covered _ -> Optional.empty();
             case Copies.Further _, Copies.Apart _ ->
-                unsafe(
+                refuseStart(
                         "A start would overwrite data that the cluster lacks: " + copies.words(host()) + ".",
-                        copies.saving(host()).withCaution("Keep etcd stopped on " + host() + "."));
+                        copies.rescueRemedy(host()).withCaution("Keep etcd stopped on " + host() + "."));
             case Copies.Unsure _ ->
-                unsafe(
+                refuseStart(
                         "I cannot tell whether the cluster has all data of " + host()
                                 + ": it has compacted that revision.",
                         Remedy.unlessDiagnosed(BotCommand.diagnose(host()) + " says how to find out.")
                                 .withCaution("Keep etcd stopped there."));
-            case Copies.Ruined _, Copies.Unread _ -> unread();
+            case Copies.Ruined _, Copies.Unread _ -> reportUnreadData();
         };
     }
 
     private boolean isRemoved(HostView.WalIdentity log) {
-        return Membership.without(start.givenUp(), seen).lacks(log.member(), Copy.on(host(), seen));
+        return KnownMemberList.ignoringHosts(start.givenUp(), seen).provesRemoval(log.member(), Copy.on(host(), seen));
     }
 
     public Address host() {
@@ -231,30 +239,31 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         return start.voters();
     }
 
-    private Optional<StartVerdict> forgetful(String why) {
-        return unsafe(
+    private Optional<StartVerdict> refuseForLostData(String why) {
+        return refuseStart(
                 why + " The member would vote without knowing what it has acknowledged.",
                 (seen.health() instanceof ClusterHealth.Clear
-                                ? Remedy.ask(BotCommand.replace(host()))
+                                ? Remedy.ofCommand(BotCommand.replace(host()))
                                 : Remedy.diagnose())
                         .withCaution("Keep etcd stopped there."));
     }
 
-    private Optional<StartVerdict> unread() {
-        return unread(host());
+    private Optional<StartVerdict> reportUnreadData() {
+        return reportUnreadData(host());
     }
 
-    static Optional<StartVerdict> unread(Address host) {
+    static Optional<StartVerdict> reportUnreadData(Address host) {
         return Optional.of(new StartVerdict.Unknown(
                 "I cannot read how far the data on " + host + " goes.",
                 Remedy.unlessDiagnosed("Ask again. If that stays so, ask " + BotCommand.diagnose(host) + ".")));
     }
 
-    static Optional<StartVerdict> recoverFrom(Address source, Address stopped, String why) {
-        return unsafe(why, Remedy.ask(BotCommand.recover(source)).withCaution("Keep etcd stopped on " + stopped + "."));
+    static Optional<StartVerdict> adviseRecovery(Address source, Address stopped, String why) {
+        return refuseStart(
+                why, Remedy.ofCommand(BotCommand.recover(source)).withCaution("Keep etcd stopped on " + stopped + "."));
     }
 
-    static Optional<StartVerdict> unsafe(String why, Remedy remedy) {
+    static Optional<StartVerdict> refuseStart(String why, Remedy remedy) {
         return Optional.of(new StartVerdict.Unsafe(StartVerdict.Reason.DATA, why, remedy));
     }
 }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /// The member list with which etcd would start from one data directory.
 ///
-/// From 3.6 on, etcd reads the list from its database. Up to 3.5 it reads the newest Raft snapshot and applies the log,
-/// and the database's list is a copy that may be stale:
+/// From 3.6 on, etcd reads the list from its database. Up to 3.5 it reads the newest Raft snapshot and applies the
+/// log, and the database's list is a copy that may be stale:
 ///
 /// - 3.5.1 to 3.5.19 save neither a promotion nor a new peer URL there ([VersionEffect#PROMOTION_NOT_SAVED]).
 /// - 3.5 may keep removed members ([VersionEffect#REMOVED_MEMBERS_RETURN]).
@@ -47,25 +47,25 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
     }
 
     /// Corrects the list of a database by its own `confState`. One that names strangers is from before a restore.
-    public static DatabaseEnd correctedBy(ConfState roles, DatabaseEnd database) {
+    public static DatabaseEnd correctRoles(ConfState roles, DatabaseEnd database) {
         var listed = database.members().stream().map(One::id).toList();
         if (roles.voters().isEmpty() || !listed.containsAll(roles.voters())) {
             return database;
         }
         return database.withMembers(database.members().stream()
                 .filter(one -> roles.has(one.id()) || startsFromDatabase(database))
-                .map(one -> roles.voters().contains(one.id()) ? promoted(one) : one)
+                .map(one -> roles.voters().contains(one.id()) ? asVoter(one) : one)
                 .toList());
     }
 
     /// Returns the members once the log is applied up to its commit index.
-    public List<One> members(long commit) {
+    public List<One> membersAtCommit(long commit) {
         var applied = Math.max(commit, database.index());
-        var replayed = isReplayable(applied) && !hasGap() ? fromSnapshot(applied) : List.<One>of();
+        var replayed = isReplayable(applied) && !hasGap() ? replayFromSnapshot(applied) : List.<One>of();
         if (!replayed.isEmpty() || database.members().isEmpty()) {
             return replayed;
         }
-        return apply(
+        return applyChanges(
                 database.members(),
                 change -> change.index() <= applied
                         && (change.index() > database.index()
@@ -78,7 +78,7 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
         return isReplayable(applied)
                 && hasGap()
                 && snapshot.index() > 0
-                && !peerUrls(fromSnapshot(applied)).equals(peerUrls(members(commit)));
+                && !peerUrls(replayFromSnapshot(applied)).equals(peerUrls(membersAtCommit(commit)));
     }
 
     /// etcd ignores a snapshot whose index is not committed.
@@ -98,18 +98,19 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
                 .isPresent();
     }
 
-    private List<One> fromSnapshot(long applied) {
-        return apply(snapshot.members(), change -> change.index() > snapshot.index() && change.index() <= applied);
+    private List<One> replayFromSnapshot(long applied) {
+        return applyChanges(
+                snapshot.members(), change -> change.index() > snapshot.index() && change.index() <= applied);
     }
 
-    private List<One> apply(List<One> base, Predicate<ConfChange> isDue) {
+    private List<One> applyChanges(List<One> base, Predicate<ConfChange> isDue) {
         var members = new TreeMap<MemberId, One>();
         base.forEach(one -> members.put(one.id(), one));
-        changes.stream().filter(isDue).forEach(change -> apply(change, members));
+        changes.stream().filter(isDue).forEach(change -> applyChange(change, members));
         return List.copyOf(members.values());
     }
 
-    private void apply(ConfChange change, Map<MemberId, One> members) {
+    private void applyChange(ConfChange change, Map<MemberId, One> members) {
         var one = change.member();
         var isUrlTaken =
                 members.values().stream().anyMatch(other -> other.peerUrl().equals(one.peerUrl()));
@@ -119,7 +120,7 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
                     members.putIfAbsent(one.id(), one);
                 }
             }
-            case PROMOTE -> members.computeIfPresent(one.id(), (_, old) -> promoted(old));
+            case PROMOTE -> members.computeIfPresent(one.id(), (_, old) -> asVoter(old));
             case UPDATE ->
                 members.computeIfPresent(
                         one.id(), (id, old) -> isUrlTaken ? old : new One(id, old.learner(), one.peerUrl()));
@@ -134,7 +135,7 @@ public record StoredMembership(DatabaseEnd database, RaftSnapshot snapshot, long
                 && database.members().stream().noneMatch(one -> one.id().equals(added.id()));
     }
 
-    private static One promoted(One learner) {
+    private static One asVoter(One learner) {
         return new One(learner.id(), false, learner.peerUrl());
     }
 

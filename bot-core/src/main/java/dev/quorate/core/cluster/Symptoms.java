@@ -89,7 +89,7 @@ public record Symptoms(
         }
 
         public boolean isFor(String host) {
-            return names.isEmpty() || names.stream().anyMatch(name -> CertificateChain.covers(name, host));
+            return names.isEmpty() || names.stream().anyMatch(name -> CertificateChain.matchesHost(name, host));
         }
     }
 

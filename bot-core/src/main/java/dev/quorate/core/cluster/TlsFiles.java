@@ -32,10 +32,10 @@ public record TlsFiles(HostView.UnitFacts unit) {
     }
 
     /// One file may have several uses, and may hold both the certificate and the key.
-    public record Pair(Use use, String certificate, String key) {}
+    public record KeyPairPaths(Use use, String certificate, String key) {}
 
     /// Returns the file that a flag such as `peer-cert-file` names.
-    public Optional<String> named(String flag) {
+    public Optional<String> findPath(String flag) {
 
         return unit.configFile()
                 .map(file -> Optional.ofNullable(file.settings().get(SettingNames.toConfigKey(flag))))
@@ -45,54 +45,54 @@ public record TlsFiles(HostView.UnitFacts unit) {
 
     /// kubeadm keeps all certificates under one folder, which can be configured.
     public Optional<String> kubeadmFolder() {
-        return named("cert-file")
+        return findPath("cert-file")
                 .filter(path -> unit.isPod() && path.endsWith(KUBEADM_SERVER))
                 .map(path -> path.substring(0, path.length() - KUBEADM_SERVER.length()));
     }
 
     /// Whether the unit has URLs in this setting, and none of them uses TLS. etcd then opens no file for them.
-    public boolean isPlain(String variable) {
+    public boolean isPlainHttp(String variable) {
         var urls = UnitUrls.of(unit, variable);
         return !urls.isEmpty() && urls.stream().allMatch(url -> url.scheme().equals("http"));
     }
 
     /// Returns what etcd shows, and what kubeadm makes for its clients. A node need not have the latter.
-    public List<Pair> pairs() {
-        var pairs = new ArrayList<Pair>();
-        if (!isPlain("ETCD_LISTEN_CLIENT_URLS")) {
-            pair(Use.SERVER, "").ifPresent(pairs::add);
+    public List<KeyPairPaths> listKeyPairs() {
+        var pairs = new ArrayList<KeyPairPaths>();
+        if (!isPlainHttp("ETCD_LISTEN_CLIENT_URLS")) {
+            findKeyPair(Use.SERVER, "").ifPresent(pairs::add);
             kubeadmFolder().stream()
                     .flatMap(
                             folder -> Stream.of(folder + "/etcd/healthcheck-client", folder + "/apiserver-etcd-client"))
-                    .forEach(name -> pairs.add(new Pair(Use.CLIENT, name + ".crt", name + ".key")));
-            pair(Use.CLIENT, "client-").ifPresent(pairs::add);
+                    .forEach(name -> pairs.add(new KeyPairPaths(Use.CLIENT, name + ".crt", name + ".key")));
+            findKeyPair(Use.CLIENT, "client-").ifPresent(pairs::add);
         }
-        if (!isPlain("ETCD_LISTEN_PEER_URLS")) {
-            pair(Use.PEER, PEER).ifPresent(pairs::add);
-            pair(Use.PEER_CLIENT, "peer-client-").ifPresent(pairs::add);
+        if (!isPlainHttp("ETCD_LISTEN_PEER_URLS")) {
+            findKeyPair(Use.PEER, PEER).ifPresent(pairs::add);
+            findKeyPair(Use.PEER_CLIENT, "peer-client-").ifPresent(pairs::add);
         }
         return pairs;
     }
 
     /// Returns the file of the authorities with which this member judges a certificate of that use.
-    public Optional<String> authority(Use use) {
-        return named((use.isBetweenMembers() ? PEER : "") + "trusted-ca-file");
+    public Optional<String> findCaFile(Use use) {
+        return findPath((use.isBetweenMembers() ? PEER : "") + "trusted-ca-file");
     }
 
     /// Returns the files by the names of etcd's variables for them.
-    public SortedMap<String, String> variables() {
+    public SortedMap<String, String> pathsByVariable() {
         var variables = new TreeMap<String, String>();
         for (var side : List.of("", PEER)) {
             for (var name :
                     List.of("cert-file", "key-file", "client-cert-file", "client-key-file", "trusted-ca-file")) {
-                named(side + name).ifPresent(path -> variables.put(SettingNames.toVariable(side + name), path));
+                findPath(side + name).ifPresent(path -> variables.put(SettingNames.toVariable(side + name), path));
             }
         }
         return variables;
     }
 
     /// Returns where the member shows its certificate of this use, as it can be dialed from its own host.
-    public Optional<Url> port(Use use) {
+    public Optional<Url> findTlsUrl(Use use) {
         return (use.isBetweenMembers()
                         ? Stream.of("ETCD_INITIAL_ADVERTISE_PEER_URLS", "ETCD_LISTEN_PEER_URLS")
                         : Stream.of("ETCD_ADVERTISE_CLIENT_URLS", "ETCD_LISTEN_CLIENT_URLS"))
@@ -101,8 +101,9 @@ public record TlsFiles(HostView.UnitFacts unit) {
                 .findFirst();
     }
 
-    private Optional<Pair> pair(Use use, String prefix) {
-        return named(prefix + "cert-file")
-                .flatMap(certificate -> named(prefix + "key-file").map(key -> new Pair(use, certificate, key)));
+    private Optional<KeyPairPaths> findKeyPair(Use use, String prefix) {
+        return findPath(prefix + "cert-file")
+                .flatMap(certificate ->
+                        findPath(prefix + "key-file").map(key -> new KeyPairPaths(use, certificate, key)));
     }
 }

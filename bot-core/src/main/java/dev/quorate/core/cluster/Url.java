@@ -26,7 +26,7 @@ public record Url(String scheme, String host, int port) implements Comparable<Ur
                     || uri.getRawUserInfo() != null) {
                 return Optional.empty();
             }
-            return Optional.of(new Url(uri.getScheme(), unbracketed(uri.getHost()), uri.getPort()));
+            return Optional.of(new Url(uri.getScheme(), stripBrackets(uri.getHost()), uri.getPort()));
         } catch (URISyntaxException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -42,7 +42,7 @@ public record Url(String scheme, String host, int port) implements Comparable<Ur
         return new Address(host);
     }
 
-    private static String unbracketed(String host) {
+    private static String stripBrackets(String host) {
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 

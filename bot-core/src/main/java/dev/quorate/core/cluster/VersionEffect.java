@@ -174,13 +174,13 @@ public enum VersionEffect {
         this.source = source;
     }
 
-    private VersionRanges ranges() {
+    private VersionRanges affectedRanges() {
         return VersionRanges.of(versions);
     }
 
     /// Checks whether this version is affected.
     public boolean in(Version version) {
-        return ranges().has(version);
+        return affectedRanges().contains(version);
     }
 
     /// Returns all effects of this version at this moment.
@@ -201,7 +201,8 @@ public enum VersionEffect {
 
     /// Returns the next unaffected release of the same minor version; empty if all are affected.
     public Optional<Version> next(Version version) {
-        return ranges().last(version.major(), version.minor())
+        return affectedRanges()
+                .findLastPatch(version.major(), version.minor())
                 .filter(last -> last.patch() < Integer.MAX_VALUE)
                 .map(last -> new Version(last.major(), last.minor(), last.patch() + 1));
     }
@@ -209,7 +210,7 @@ public enum VersionEffect {
     /// Returns the first release of a minor version that has all known fixes; empty if nothing was fixed.
     public static Optional<Version> firstWithout(int major, int minor) {
         return Arrays.stream(values())
-                .flatMap(row -> row.ranges().last(major, minor).stream())
+                .flatMap(row -> row.affectedRanges().findLastPatch(major, minor).stream())
                 .filter(last -> last.patch() < Integer.MAX_VALUE)
                 .max(Version::compareTo)
                 .map(last -> new Version(major, minor, last.patch() + 1));

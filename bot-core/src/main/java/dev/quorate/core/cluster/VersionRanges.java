@@ -14,7 +14,7 @@ record VersionRanges(List<Range> ranges) {
 
     /// Both ends are inclusive.
     record Range(Version from, Version to) {
-        private boolean has(Version version) {
+        private boolean contains(Version version) {
             return from.compareTo(version) <= 0 && version.compareTo(to) <= 0;
         }
     }
@@ -24,39 +24,40 @@ record VersionRanges(List<Range> ranges) {
     }
 
     static VersionRanges of(String words) {
-        return new VersionRanges(
-                Arrays.stream(words.split(", ", -1)).map(VersionRanges::range).toList());
+        return new VersionRanges(Arrays.stream(words.split(", ", -1))
+                .map(VersionRanges::parseRange)
+                .toList());
     }
 
-    boolean has(Version version) {
-        return ranges.stream().anyMatch(range -> range.has(version));
+    boolean contains(Version version) {
+        return ranges.stream().anyMatch(range -> range.contains(version));
     }
 
     /// Returns the last release of this minor version within the ranges.
-    Optional<Version> last(int major, int minor) {
+    Optional<Version> findLastPatch(int major, int minor) {
         return ranges.stream()
                 .map(Range::to)
                 .filter(version -> version.major() == major && version.minor() == minor)
                 .max(Version::compareTo);
     }
 
-    private static Range range(String words) {
+    private static Range parseRange(String words) {
         if (words.equals("all")) {
             return new Range(FIRST, LAST);
         }
         if (words.startsWith(UP_TO)) {
-            return new Range(FIRST, exactly(words.substring(UP_TO.length())));
+            return new Range(FIRST, parseVersion(words.substring(UP_TO.length())));
         }
         if (words.endsWith(AND_NEWER)) {
-            return new Range(exactly(words.substring(0, words.length() - AND_NEWER.length())), LAST);
+            return new Range(parseVersion(words.substring(0, words.length() - AND_NEWER.length())), LAST);
         }
         var ends = words.split(" to ", 2);
         return Version.parse(ends[0])
-                .map(from -> new Range(from, ends.length == 1 ? from : exactly(ends[1])))
-                .orElseGet(() -> new Range(exactly(words + ".0"), exactly(words + "." + Integer.MAX_VALUE)));
+                .map(from -> new Range(from, ends.length == 1 ? from : parseVersion(ends[1])))
+                .orElseGet(() -> new Range(parseVersion(words + ".0"), parseVersion(words + "." + Integer.MAX_VALUE)));
     }
 
-    private static Version exactly(String words) {
+    private static Version parseVersion(String words) {
         return Version.parse(words).orElseThrow(() -> new IllegalArgumentException("no version: " + words));
     }
 }

@@ -46,7 +46,8 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// would be enough, because it answers the others over their own connections.
     public static List<Whereabouts> ofAllMoved(ClusterState seen) {
         var voters = seen.health() instanceof ClusterHealth.NoQuorum ? ofStoredVoters(seen) : List.<Whereabouts>of();
-        return voters.size() > 1 && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasDeadName(seen))
+        return voters.size() > 1
+                        && voters.stream().allMatch(one -> one.isMisaddressed() || one.hasUnresolvableName(seen))
                 ? voters.stream()
                         .sorted(Comparator.comparing(Whereabouts::host))
                         .toList()
@@ -54,7 +55,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     }
 
     /// Whether it is listed under a name that its settings no longer have, and that its peers fail to resolve.
-    private boolean hasDeadName(ClusterState seen) {
+    private boolean hasUnresolvableName(ClusterState seen) {
         var listed = member.peerUrls().getFirst().host();
         return peerUrl().filter(url -> !url.host().equalsIgnoreCase(listed)).isPresent()
                 && seen.addresses().stream()
@@ -66,10 +67,10 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
     /// Whether it listens at a new peer URL that it advertises, and also at the old one that the member list has.
     public boolean isHalfMoved() {
         var advertised = UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS");
-        return peerUrl().filter(listening()::contains).isPresent()
+        return peerUrl().filter(listenPeerUrls()::contains).isPresent()
                 && member.peerUrls().stream()
                         .allMatch(listed ->
-                                !advertised.contains(listed) && listening().contains(listed));
+                                !advertised.contains(listed) && listenPeerUrls().contains(listed));
     }
 
     /// Returns the peer URL that the unit advertises, if it also listens for it and other hosts can use it.
@@ -77,7 +78,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
         return UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").stream()
                 .filter(url -> !LOCAL.contains(url.host()) && !EVERYWHERE.contains(url.host()))
                 .filter(url ->
-                        listening().stream().anyMatch(own -> isSamePort(own, url) && !LOCAL.contains(own.host())))
+                        listenPeerUrls().stream().anyMatch(own -> isSamePort(own, url) && !LOCAL.contains(own.host())))
                 .findFirst();
     }
 
@@ -89,7 +90,7 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
                         .allMatch(listed -> !advertised.contains(listed)
                                 && (LOCAL.contains(listed.host())
                                         || isAnotherAddress(listed, advertised)
-                                        || listening().stream().noneMatch(own -> isSamePort(own, listed))));
+                                        || listenPeerUrls().stream().noneMatch(own -> isSamePort(own, listed))));
     }
 
     /// Whether the member list has only addresses that are not this host's, as I reach it.
@@ -106,10 +107,10 @@ public record Whereabouts(Member member, Address host, HostView.UnitFacts unit) 
                         .allMatch(url -> IPV4.matcher(url.host()).matches()
                                 && !url.host().equals(listed.host()))
                 && (advertised.isEmpty()
-                        || listening().stream().noneMatch(own -> own.host().equals(listed.host())));
+                        || listenPeerUrls().stream().noneMatch(own -> own.host().equals(listed.host())));
     }
 
-    private List<Url> listening() {
+    private List<Url> listenPeerUrls() {
         return UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS");
     }
 

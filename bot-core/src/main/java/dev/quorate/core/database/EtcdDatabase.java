@@ -70,7 +70,7 @@ public final class EtcdDatabase {
                     .alarmed(alarms(bolt))
                     .withSize(bolt.allocatedBytes())
                     .withClusterVersion(versionIfIntact(bolt));
-            return new Found(StoredMembership.correctedBy(confState(meta), end));
+            return new Found(StoredMembership.correctRoles(confState(meta), end));
         } catch (Damage e) {
             return new Damaged(String.valueOf(e.getMessage()));
         }

@@ -23,7 +23,7 @@ final class PermanentKeys {
         var name = StandardCharsets.ISO_8859_1.decode(key).toString();
         if (!hasLease(entry, afterKey)) {
             unleased++;
-            namespaced += KubernetesKeys.namespaceOf(name).isPresent() ? 1 : 0;
+            namespaced += KubernetesKeys.findNamespaceKey(name).isPresent() ? 1 : 0;
             isKubernetes |= KubernetesKeys.DEFAULT_NAMESPACE.contains(name);
         }
     }

@@ -3,11 +3,11 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +120,7 @@ final class BadSettings implements HostCause {
                 .filter(_ -> host.etcdVersion()
                         .flatMap(version -> DroppedFlags.of(flag, version))
                         .isPresent())
-                .flatMap(renamed -> host.unit().map(renamed::replacementIn))
+                .flatMap(renamed -> host.unit().map(renamed::adviseFor))
                 .orElse("correct or take out --" + flag);
     }
 

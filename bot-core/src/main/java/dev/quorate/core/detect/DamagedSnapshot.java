@@ -49,7 +49,7 @@ final class DamagedSnapshot implements Detector {
                 .shownBy(Clue.read(proof.at(), damaged.fileName() + ": " + proof.detail()))
                 .meaning(seen.catalog()
                         .latest()
-                        .map(usable -> "The newest usable one is " + usable.ageInWords(seen.at()) + ".")
+                        .map(usable -> "The newest usable one is " + usable.describeAge(seen.at()) + ".")
                         .orElse("I have no usable one."))
                 .curedBy(
                         seen.health() instanceof ClusterHealth.Clear

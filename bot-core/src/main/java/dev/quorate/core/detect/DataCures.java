@@ -67,7 +67,7 @@ record DataCures(ExaminedHost host) {
     }
 
     private String age(Snapshot snapshot) {
-        return " My newest snapshot is " + snapshot.ageInWords(host.seen().at()) + ".";
+        return " My newest snapshot is " + snapshot.describeAge(host.seen().at()) + ".";
     }
 
     /// Beside a damaged log, the database may be whole and newer than every snapshot.

@@ -97,7 +97,7 @@ final class DeletedKeys implements Detector {
             var missed = loss.before().revision() - snapshot.revision();
             return new Cure.Command(
                     (loss.isInHistory() ? "Or restore" : "Restore") + " the last snapshot from before the deletion ("
-                            + snapshot.ageInWords(loss.seen().at()) + ", revision " + snapshot.revision()
+                            + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
                             + "). That stops the cluster, and loses all writes since the snapshot"
                             + (missed == 0
                                     ? "."

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -62,7 +62,7 @@ final class DifferentData implements Detector {
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
                                 + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority.");
-        var split = Split.in(seen);
+        var split = SplitBrain.detect(seen);
         return finding.shownBy(split.map(sides -> SplitCluster.evidence(sides, seen))
                         .orElseGet(() -> different.groups().stream()
                                 .map(group -> Clue.read(seen.at(), group.words()))

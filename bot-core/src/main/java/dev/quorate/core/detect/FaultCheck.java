@@ -54,8 +54,8 @@ record FaultCheck(ExaminedHost host) {
         return host.lastStart().lines().stream().anyMatch(line -> of(line) == State.MENDED);
     }
 
-    /// Returns a finding that rests on this line, as far as the present bears it out. `past` is its summary in the past
-    /// tense. Whoever has stopped the unit since has probably dealt with the fault.
+    /// Returns a finding that rests on this line, as far as the present bears it out. `past` is its summary in the
+    /// past tense. Whoever has stopped the unit since has probably dealt with the fault.
     Optional<Finding> confirm(LogLine line, Finding finding, String past) {
         return switch (of(line)) {
             case HOLDS -> Optional.of(finding);
@@ -134,11 +134,12 @@ record FaultCheck(ExaminedHost host) {
     /// something else is in the way, such as SELinux.
     private State file(String path, LogLine line) {
         var lookups = host.lookups();
-        if (!lookups.denied().isEmpty() || !lookups.missing().isEmpty()) {
+        if (!lookups.deniedPaths().isEmpty() || !lookups.missingPaths().isEmpty()) {
             return State.HOLDS;
         }
-        return mendedIf(
-                hasChangedSince(line) && !lookups.paths().isEmpty() && (lookups.allows(path) || !isInSettings(path)));
+        return mendedIf(hasChangedSince(line)
+                && !lookups.paths().isEmpty()
+                && (lookups.allowsPath(path) || !isInSettings(path)));
     }
 
     private boolean isInSettings(String path) {
@@ -161,11 +162,11 @@ record FaultCheck(ExaminedHost host) {
     private State dataAccess(LogLine line) {
         var lookups = host.lookups();
         return Stream.of(HostLookups.Use.WRITE, HostLookups.Use.ENTER)
-                        .allMatch(use ->
-                                lookups.paths(use, HostLookups.Access.DENIED).isEmpty())
+                        .allMatch(use -> lookups.findPaths(use, HostLookups.Access.DENIED)
+                                .isEmpty())
                 ? mendedIf(hasChangedSince(line)
                         && host.data()
-                                .filter(data -> lookups.allows(data.path()))
+                                .filter(data -> lookups.allowsPath(data.path()))
                                 .isPresent())
                 : State.HOLDS;
     }
@@ -174,7 +175,7 @@ record FaultCheck(ExaminedHost host) {
         return step.equals("USER")
                 ? holdsIf(host.lookups().hasUser().map(exists -> !exists))
                 : mendedIf(step.equals("EXEC")
-                        && host.lookups().allows(path)
+                        && host.lookups().allowsPath(path)
                         && setupChangedSince(line).anyMatch(path::equals));
     }
 

@@ -21,7 +21,7 @@ public final class Figures {
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
     public static String foreign(String name) {
-        return CertificateChain.printable(name);
+        return CertificateChain.sanitizeName(name);
     }
 
     /// Returns a path as one word of a shell command.

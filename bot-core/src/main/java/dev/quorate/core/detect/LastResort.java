@@ -66,7 +66,7 @@ public record LastResort(ClusterState seen) {
     /// Returns the snapshot to restore: the furthest one, if it has more than every host.
     Optional<Snapshot> snapshot(Optional<Address> survivor) {
         return survivor.isEmpty()
-                ? seen.catalog().best()
+                ? seen.catalog().bestToRestore()
                 : survivor.flatMap(host -> Copy.on(host, seen))
                         .flatMap(copy -> new KeptCopies(seen)
                                 .snapshotsAheadOf(copy).stream().findFirst());

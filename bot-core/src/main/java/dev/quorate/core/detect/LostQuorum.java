@@ -273,7 +273,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
     private Optional<List<Cure>> stoppingToCompare(Address survivor, Copy known) {
         var rivals = Stream.concat(
                 new SetAsideData(seen).candidates().map(aside -> Copy.of(aside, seen.lineage())),
-                seen.catalog().best().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
+                seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
         var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
         return seen.unit(survivor)
                 .filter(unit -> isUndecided && !unit.stopped())

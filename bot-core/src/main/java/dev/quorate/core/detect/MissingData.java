@@ -81,7 +81,7 @@ final class MissingData implements Detector {
     private static Finding ahead(Copies copies, Address host) {
         var finding = AHEAD.on(host, host + " has data that the cluster lacks.")
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
-        return copies.hasBegunBeside(host)
+        return copies.hasFoundedSecondCluster(host)
                 ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
                                 + " healthy members have the older history, which a recovery from "
                                 + host + " would give up.")

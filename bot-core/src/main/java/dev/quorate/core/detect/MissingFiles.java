@@ -119,26 +119,26 @@ final class MissingFiles implements HostCause {
         var errors = new StartErrors(host);
         var cures = new HostCures(host);
         var now = host.lookups();
-        if (!now.denied().isEmpty() || !now.missing().isEmpty()) {
-            var code = now.denied().isEmpty() ? MISSING : DENIED;
+        if (!now.deniedPaths().isEmpty() || !now.missingPaths().isEmpty()) {
+            var code = now.deniedPaths().isEmpty() ? MISSING : DENIED;
             return errors.find(CLOSED, code, _ -> allUnopened(host), _ -> openAll(host))
                     .or(() -> errors.find(ABSENT, code, _ -> allUnopened(host), _ -> openAll(host)));
         }
         return errors.find(
                         CLOSED,
                         DENIED,
-                        line -> now.allows(line.group(1))
+                        line -> now.allowsPath(line.group(1))
                                 ? "it was denied " + line.group(1) + ", which its user may read now"
                                 : host.user() + " may not open " + line.group(1),
                         line -> adviseOnDenial(host, line.group(1)))
                 .or(() -> errors.find(
                         ABSENT,
                         MISSING,
-                        line -> now.allows(line.group(1))
+                        line -> now.allowsPath(line.group(1))
                                 ? "it did not find " + line.group(1) + ", which is there now"
                                 : "there is no " + line.group(1),
                         line -> cures.edit(
-                                now.allows(line.group(1))
+                                now.allowsPath(line.group(1))
                                         ? "check whether a setting such as ProtectHome= or PrivateTmp= hides that file"
                                         : "put that file back, or correct the setting that names it")));
     }
@@ -147,7 +147,7 @@ final class MissingFiles implements HostCause {
         var cures = new HostCures(host);
         var allow =
                 "let the user " + host.user() + " read that file, and check that it may enter each directory above it";
-        return host.lookups().allows(path)
+        return host.lookups().allowsPath(path)
                 ? cures.repair("check what SELinux, AppArmor and the unit's sandbox allow", "ls -lZ " + path)
                 : cures.repair(allow, "setfacl -m u:" + host.user() + ":r " + path, "namei -l " + path);
     }
@@ -155,11 +155,11 @@ final class MissingFiles implements HostCause {
     private static String allUnopened(ExaminedHost host) {
         var now = host.lookups();
         var clauses = new ArrayList<String>();
-        if (!now.denied().isEmpty()) {
-            clauses.add(host.user() + " may not open " + Amounts.list(now.denied()));
+        if (!now.deniedPaths().isEmpty()) {
+            clauses.add(host.user() + " may not open " + Amounts.list(now.deniedPaths()));
         }
-        if (!now.missing().isEmpty()) {
-            clauses.add("there is no " + String.join(" and no ", now.missing()));
+        if (!now.missingPaths().isEmpty()) {
+            clauses.add("there is no " + String.join(" and no ", now.missingPaths()));
         }
         return String.join(", and ", clauses);
     }
@@ -167,18 +167,18 @@ final class MissingFiles implements HostCause {
     private static List<Cure> openAll(ExaminedHost host) {
         var now = host.lookups();
         var cures = new HostCures(host);
-        if (now.denied().isEmpty()) {
+        if (now.deniedPaths().isEmpty()) {
             return cures.edit("put back what is missing, or correct the setting that names it");
         }
         return cures.repair(
-                (now.missing().isEmpty() ? "" : "put back what is missing, and ") + "give the user " + host.user()
+                (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user " + host.user()
                         + " access, with chown or with setfacl from the package acl",
                 Stream.concat(grant(host, HostLookups.Use.ENTER, "x"), grant(host, HostLookups.Use.READ, "r"))
                         .toArray(String[]::new));
     }
 
     private static Stream<String> grant(ExaminedHost host, HostLookups.Use use, String right) {
-        var paths = host.lookups().paths(use, HostLookups.Access.DENIED);
+        var paths = host.lookups().findPaths(use, HostLookups.Access.DENIED);
         return paths.isEmpty()
                 ? Stream.empty()
                 : Stream.of("setfacl -m u:" + host.user() + ":" + right + " " + String.join(" ", paths));

@@ -42,7 +42,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
     }
 
     private MemberQuota quota(StartRequest start) {
-        return MemberQuota.on(host.address(), host.seen(), start.pending().stopped());
+        return MemberQuota.forHost(host.address(), host.seen(), start.pending().stopped());
     }
 
     /// A member that comes back with the quota of the others needs no room for a request: they are as close to it, and
@@ -51,7 +51,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
         return bytes >= quota
                 || (MemberQuota.isNearlyFull(bytes, quota)
                         && (start.kind() == StartRequest.Kind.NEW_MEMBER
-                                || MemberQuota.smallestBesides(host.address(), host.seen(), Set.of())
+                                || MemberQuota.smallestOfOthers(host.address(), host.seen(), Set.of())
                                         .filter(others -> quota < others)
                                         .isPresent()));
     }
@@ -98,7 +98,7 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
                     .map(snapshot -> new Database(snapshot.bytes(), snapshot.alarms()))
                     .findFirst();
         }
-        // A new member ends up with the database of whichever member leads. Its plan takes care of a `LogReplay`.
+        // A new member ends up with the database of whichever member leads. Its plan takes care of a `RaftLogReplay`.
         var sources = start.kind() == StartRequest.Kind.NEW_MEMBER
                 ? seen.addresses().stream()
                         .filter(other -> !other.equals(host.address())

@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.StartTrial.Kind;
 import dev.quorate.core.cluster.StartTrial.Lack;
 import dev.quorate.core.cluster.UnitUrls;
@@ -14,6 +13,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Mask;
+import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
 import java.util.List;
@@ -73,7 +73,7 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
                                 "etcd " + version + " is installed, which no longer has the flag --"
                                         + Figures.foreign(flag),
                                 RenamedFlag.of(flag)
-                                        .map(renamed -> renamed.replacementIn(unit))
+                                        .map(renamed -> renamed.adviseFor(unit))
                                         .orElse("take that flag out"))));
     }
 

@@ -42,11 +42,11 @@ public final class OwnCertificateRenewal {
                 .map(TlsFiles::new)
                 .flatMap(files -> seen.exam()
                         .certificates()
-                        .on(host.address())
+                        .findOnHost(host.address())
                         .map(HostCertificates::authorityKey)
                         .orElseGet(() -> files.kubeadmFolder().map(folder -> folder + "/etcd/ca.key"))
                         .filter(key -> key.matches(PLAIN_PATH))
-                        .flatMap(key -> files.authority(Use.CLIENT)
+                        .flatMap(key -> files.findCaFile(Use.CLIENT)
                                 .filter(ca -> ca.matches(PLAIN_PATH))
                                 .map(ca -> "ssh " + host.address() + " \"sudo bash -c 'openssl x509 -req -days 365 -CA "
                                         + ca

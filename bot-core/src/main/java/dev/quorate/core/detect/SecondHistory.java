@@ -27,11 +27,11 @@ final class SecondHistory {
                 .orElse(List.of());
     }
 
-    /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys that
-    /// the second one lacks.
+    /// Returns the sound snapshots of the first history, the newest first. Whatever their revision, they have keys
+    /// that the second one lacks.
     static List<Snapshot> snapshotsOfTheFirst(ClusterState seen) {
         return seen.catalog()
-                .sound()
+                .undamaged()
                 .filter(snapshot ->
                         snapshot.revision() > 1 && foundersAfter(snapshot, seen).isPresent())
                 .toList();
@@ -50,8 +50,8 @@ final class SecondHistory {
                 .anyMatch(snapshot -> foundersAfter(snapshot, seen).isPresent());
     }
 
-    /// A cluster serves only once a majority of its founders runs. If their logs are younger than a snapshot, they have
-    /// begun again.
+    /// A cluster serves only once a majority of its founders runs. If their logs are younger than a snapshot, they
+    /// have begun again.
     private static Optional<List<Address>> foundersAfter(Snapshot snapshot, ClusterState seen) {
         var voters = seen.voterHosts();
         return Optional.of(voters.stream()

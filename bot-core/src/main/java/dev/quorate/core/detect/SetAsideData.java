@@ -65,7 +65,7 @@ record SetAsideData(ClusterState seen) {
         if (data.hasMember()) {
             lines.add(focus.moveAside("older"));
         }
-        lines.add(focus.moveBack(suffixOf(aside)));
+        lines.add(focus.moveBackCommand(suffixOf(aside)));
         return List.of(
                 new Cure.ByHand(
                         aside.path() + " on " + host + " has revision " + aside.revision()

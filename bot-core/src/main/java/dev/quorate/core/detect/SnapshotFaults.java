@@ -3,10 +3,10 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -79,7 +79,7 @@ final class SnapshotFaults implements Detector {
         var catalog = seen.catalog();
         var found = new ArrayList<Finding>();
         new TreeMap<>(seen.schedule().faults()).forEach((fault, why) -> found.add(finding(fault, why, seen, catalog)));
-        catalog.sound()
+        catalog.undamaged()
                 .findFirst()
                 .filter(catalog::isOfAnotherCluster)
                 .map(newest -> foreign(newest, seen))
@@ -88,7 +88,8 @@ final class SnapshotFaults implements Detector {
         return found;
     }
 
-    private static Finding finding(ScheduleState.Fault fault, String why, ClusterState seen, SnapshotCatalog catalog) {
+    private static Finding finding(
+            SnapshotScheduleState.Fault fault, String why, ClusterState seen, SnapshotCatalog catalog) {
         return switch (fault) {
             case LATE ->
                 LATE.inCluster("A scheduled snapshot of " + seen.name() + " was missed: " + why + ".")
@@ -111,7 +112,7 @@ final class SnapshotFaults implements Detector {
     }
 
     private static String age(String what, Optional<Snapshot> newest, ClusterState seen) {
-        return newest.map(one -> "The newest " + what + " is " + one.ageInWords(seen.at()) + ".")
+        return newest.map(one -> "The newest " + what + " is " + one.describeAge(seen.at()) + ".")
                 .orElse("I have no " + what + ".");
     }
 
@@ -131,7 +132,7 @@ final class SnapshotFaults implements Detector {
     private static Optional<Finding> lockout(Snapshot latest) {
         return latest.login() instanceof SnapshotLogin.Fails fails
                 ? Optional.of(LOGIN.inCluster(
-                                "A restore from the latest snapshot would lock me out: " + fails.clause() + ".")
+                                "A restore from the latest snapshot would lock me out: " + fails.describeCause() + ".")
                         .meaning("Keep root's old password for as long as you keep " + latest.fileName() + ".")
                         .curedBy(new Cure.Command("Take a snapshot with the present users:", BotCommand.SAVE_SNAPSHOT)))
                 : Optional.empty();

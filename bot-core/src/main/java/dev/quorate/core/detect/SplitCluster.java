@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -47,14 +47,14 @@ final class SplitCluster implements Detector {
         if (seen.health() instanceof ClusterHealth.Clear) {
             return List.of();
         }
-        return Split.in(seen)
+        return SplitBrain.detect(seen)
                 .map(split ->
                         Stray.in(seen).map(stray -> alone(stray, split, seen)).orElseGet(() -> split(split, seen)))
                 .stream()
                 .toList();
     }
 
-    private static Finding alone(Stray stray, Split split, ClusterState seen) {
+    private static Finding alone(Stray stray, SplitBrain split, ClusterState seen) {
         var at = stray.host();
         var finding = ALONE.on(at, at + " runs a cluster of its own, and the others miss it.")
                 .shownBy(
@@ -90,16 +90,16 @@ final class SplitCluster implements Detector {
                 .curedBy(whichToKeep(split, seen));
     }
 
-    private static Finding split(Split split, ClusterState seen) {
+    private static Finding split(SplitBrain split, ClusterState seen) {
         var finding = SPLIT.inCluster("The hosts form " + split.sides().size() + " different clusters.")
                 .shownBy(evidence(split, seen));
-        var serving = split.sides().stream().filter(Split.Side::serves).toList();
+        var serving = split.sides().stream().filter(SplitBrain.Side::isServing).toList();
         var idle = split.sides().stream()
-                .filter(side -> !side.serves())
+                .filter(side -> !side.isServing())
                 .flatMap(side -> side.answers().stream())
                 .toList();
         if (serving.size() == 1) {
-            return finding.meaning("Only " + serving.getFirst().names()
+            return finding.meaning("Only " + serving.getFirst().joinHosts()
                             + " can take writes. The rest may still have data that the cluster lacks.")
                     .curedBy(stopping(idle, seen));
         }
@@ -122,26 +122,26 @@ final class SplitCluster implements Detector {
                 .curedBy(whichToKeep(split, seen));
     }
 
-    static List<Clue> evidence(Split split, ClusterState seen) {
+    static List<Clue> evidence(SplitBrain split, ClusterState seen) {
         return split.sides().stream()
                 .map(side -> Clue.read(seen.at(), side.describe(seen)))
                 .toList();
     }
 
     /// Suggests the furthest side. A higher revision does not make its data the right one, so people must answer.
-    static Cure whichToKeep(Split split, ClusterState seen) {
+    static Cure whichToKeep(SplitBrain split, ClusterState seen) {
         var resort = new LastResort(seen);
-        var first = split.candidates().getFirst();
-        var others = split.candidates().stream()
+        var first = split.sidesWorthKeeping().getFirst();
+        var others = split.sidesWorthKeeping().stream()
                 .skip(1)
                 .<Cure>map(side -> new Cure.Command(
-                        "You can keep the data of " + side.names() + " instead.", resort.recovery(side.source())))
+                        "You can keep the data of " + side.joinHosts() + " instead.", resort.recovery(side.source())))
                 .toList();
         return new Cure.Choice(
-                (split.sides().stream().anyMatch(Split.Side::serves)
+                (split.sides().stream().anyMatch(SplitBrain.Side::isServing)
                                 ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
                                 : "")
-                        + "Do you want to keep the data of " + first.names() + "?",
+                        + "Do you want to keep the data of " + first.joinHosts() + "?",
                 List.of(new Cure.Command(
                         "I back up every side, and rebuild the cluster from that one.",
                         resort.recovery(first.source()))),

@@ -1,8 +1,8 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.AdvertisedClientUrls;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.ClientUrls;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
@@ -60,7 +60,9 @@ final class WrongClientUrl implements Detector {
                 .sorted(Comparator.comparing(Member::where))
                 .flatMap(member -> seen.answeringAs(member.id()).stream()
                         .map(view -> new Advertiser(
-                                member, new Patient(seen, clear, view), new ClientUrls(seen).advertisedBy(member))))
+                                member,
+                                new Patient(seen, clear, view),
+                                new AdvertisedClientUrls(seen).advertisedBy(member))))
                 .toList();
         var wrong = all.stream().filter(one -> one.fault(all).isPresent()).toList();
         if (wrong.isEmpty()) {

@@ -53,7 +53,7 @@ final class AdvicePlanner implements Planner {
     @Override
     public Optional<Planned> plan(BotCommand command, ClusterState seen) {
         return runbooks.stream()
-                .filter(runbook -> runbook.phrase().head().equals(command.head()))
+                .filter(runbook -> runbook.phrase().head().equals(command.phraseStart()))
                 .findFirst()
                 .flatMap(runbook -> Planning.objection(runbook, cluster, seen)
                         .<Planned>map(refusal -> refusal)

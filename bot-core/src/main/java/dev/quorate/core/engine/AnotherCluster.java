@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -26,7 +26,7 @@ final class AnotherCluster {
             case ClusterHealth.Clear clear ->
                 isOurs(seen, clear.id()) ? Optional.empty() : Optional.of(answersAs(seen, clear.id()));
             case ClusterHealth.NoQuorum _
-            when Split.in(seen).isPresent() && withOwnLog(seen).isPresent() -> Optional.empty();
+            when SplitBrain.detect(seen).isPresent() && withOwnLog(seen).isPresent() -> Optional.empty();
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
                         .flatMap(host ->
@@ -54,7 +54,7 @@ final class AnotherCluster {
                 .map(host -> no(
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                        Remedy.ask(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
+                        Remedy.ofCommand(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
                 .orElseGet(() -> answersAs(seen, health.id()));
     }
 
@@ -93,13 +93,14 @@ final class AnotherCluster {
                                 + " another cluster's, stop etcd there, rename its `member` directory, and keep it."));
     }
 
-    /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is stopped.
+    /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is
+    /// stopped.
     private static Optional<Refusal> split(ClusterState seen) {
         var ids = seen.answered().stream()
                 .map(view -> view.status().clusterId())
                 .distinct()
                 .toList();
-        if (Split.in(seen).isPresent()
+        if (SplitBrain.detect(seen).isPresent()
                 && ids.stream().noneMatch(seen.lineage()::accepts)
                 && withOwnLog(seen).isEmpty()) {
             return Optional.of(answersAs(seen, ids.getFirst()));

@@ -88,7 +88,7 @@ record DependentsAfterAbort(
 
     /// Keeps the restart of a dependent unit from starting an etcd that the abort leaves stopped.
     private String mask(Mark mark, Address host, String unit, ClusterState seen) throws InterruptedException {
-        var starting = String.join(" or ", DependentUnits.on(host, seen).startingEtcd());
+        var starting = String.join(" or ", DependentUnits.findOnHost(host, seen).listEtcdStarters());
         if (starting.isEmpty()) {
             return "";
         }

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.SnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.RunId;
@@ -73,7 +73,7 @@ public final class Lineages {
                 fold.reached,
                 fold.heldDown,
                 fold.setAside,
-                new SnapshotUses(fold.saved, fold.restored));
+                new RecordedSnapshotUses(fold.saved, fold.restored));
     }
 
     private static final class Fold {

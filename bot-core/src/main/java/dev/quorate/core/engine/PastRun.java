@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.SnapshotUses;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Effects;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
 record PastRun(
-        SnapshotUses snapshots,
+        RecordedSnapshotUses snapshots,
         Kind kind,
         ClusterId id,
         Optional<ClusterId> replaced,
@@ -185,14 +185,14 @@ record PastRun(
                 .orElse(0);
     }
 
-    private static SnapshotUses snapshots(Progress run, Kind kind) {
+    private static RecordedSnapshotUses snapshots(Progress run, Kind kind) {
         var plan = run.plan();
         var purpose = kind == Kind.RESTORE
                 ? Provenance.Purpose.BEFORE_RESTORE
                 : plan.ask().runbook().equals("save-snapshot")
                         ? Provenance.Purpose.REQUESTED
                         : Provenance.Purpose.BEFORE_REPAIR;
-        return new SnapshotUses(
+        return new RecordedSnapshotUses(
                 plan.actions(Action.SaveSnapshot.class)
                         .filter(_ -> run.begun() > 0)
                         .collect(Collectors.toMap(Action.SaveSnapshot::fileName, _ -> purpose, (first, _) -> first)),

@@ -56,7 +56,7 @@ record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
 
     /// A member that is to be replaced with others may be replaced alone.
     private boolean isAsked(BotCommand advised) {
-        return advised.head().startsWith(runbook.phrase().head());
+        return advised.phraseStart().startsWith(runbook.phrase().head());
     }
 
     private static Remark instead(Finding first) {

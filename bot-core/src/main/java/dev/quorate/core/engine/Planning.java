@@ -73,6 +73,6 @@ public record Planning(List<Runbook> runbooks) {
     }
 
     static Optional<Distribution> manager(Inventory cluster, ClusterState seen) {
-        return cluster.manager().or(() -> Distribution.in(seen));
+        return cluster.manager().or(() -> Distribution.detect(seen));
     }
 }

@@ -229,7 +229,7 @@ public final class HaltedRunText {
     private static String ofData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and ask " + copies.remedy(host) + ".")
+                        + ". Keep etcd stopped there, and ask " + copies.rescueCommand(host) + ".")
                 .collect(Collectors.joining());
     }
 

@@ -23,10 +23,10 @@ public record ProvenRestore(ClusterState seen) {
                 .lastRestored()
                 .map(this::when)
                 .orElseGet(() -> seen.catalog()
-                        .sound()
+                        .undamaged()
                         .filter(one -> one.is(Proof.Kind.READ))
                         .findFirst()
-                        .map(one -> "never. A snapshot that is " + one.ageInWords(seen.at()) + " was only read")
+                        .map(one -> "never. A snapshot that is " + one.describeAge(seen.at()) + " was only read")
                         .orElse("never"));
     }
 
@@ -39,6 +39,6 @@ public record ProvenRestore(ClusterState seen) {
         return Snapshot.since(drilled, seen.at()) + " ago"
                 + (Duration.between(restored.at(), drilled).toHours() < 1
                         ? ""
-                        : ", of a snapshot that is " + restored.ageInWords(seen.at()));
+                        : ", of a snapshot that is " + restored.describeAge(seen.at()));
     }
 }

@@ -32,7 +32,7 @@ record CertificateLook(ClusterReader cluster, boolean withPorts) {
                 .vitals(seen.endpoints().getFirst().endpoint(), Set.of(), PORT)
                 .credentials();
         // Only the hosts can tell a bot without a valid certificate how the cluster is.
-        var callsItself = withPorts || own.endsBefore(seen.at());
+        var callsItself = withPorts || own.expiresBefore(seen.at());
         var read = new ConcurrentHashMap<Address, HostCertificates>();
         var _ = BatchRunner.each(
                 members,
@@ -52,8 +52,9 @@ record CertificateLook(ClusterReader cluster, boolean withPorts) {
 
     /// etcd logs the bot's handshake at its peer port as a rejected connection.
     private HostCertificates withHandshakes(HostCertificates found, HostView host, ClusterState seen) {
-        var made = found.connections().and(Use.SERVER, handshake(endpoint(host.address(), seen)));
-        return found.with(made.shown().containsKey(Use.PEER) ? made : made.and(Use.PEER, handshake(peerPort(host))));
+        var made = found.connections().withHandshake(Use.SERVER, handshake(endpoint(host.address(), seen)));
+        return found.withConnections(
+                made.shown().containsKey(Use.PEER) ? made : made.withHandshake(Use.PEER, handshake(peerPort(host))));
     }
 
     private Contact handshake(Optional<Url> port) {
@@ -78,7 +79,7 @@ record CertificateLook(ClusterReader cluster, boolean withPorts) {
     /// Only the port is taken from the settings, since no other address than a configured one is dialed.
     private static Optional<Url> peerPort(HostView host) {
         return host.unit()
-                .flatMap(unit -> new TlsFiles(unit).port(Use.PEER))
+                .flatMap(unit -> new TlsFiles(unit).findTlsUrl(Use.PEER))
                 .map(url -> new Url(url.scheme(), host.address().value(), url.port()));
     }
 }

@@ -48,7 +48,7 @@ record DatabaseLook(ClusterReader cluster) {
 
     /// Adds the metrics of the members that answer, if some unit does not show its quota.
     ClusterState withHiddenQuotas(ClusterState seen) {
-        if (!MemberQuota.isHiddenIn(seen)) {
+        if (!MemberQuota.isAnyUnknown(seen)) {
             return seen;
         }
         var read = seen.answered().stream()

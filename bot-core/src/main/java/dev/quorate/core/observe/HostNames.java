@@ -114,7 +114,7 @@ public final class HostNames {
         if (resolver.isEmpty() || now.inventory().hosts().contains(word)) {
             return Optional.empty();
         }
-        var dns = word.isNumeric()
+        var dns = word.isIpAddress()
                 ? resolve(Stream.concat(Stream.of(word), configured.hosts().stream())
                         .toList())
                 : Resolved.NOTHING;
@@ -151,13 +151,13 @@ public final class HostNames {
         var logins = new HashMap<Address, Address>();
         configured.hosts().stream()
                 .sorted(Comparator.comparing((Address host) -> !wasReached(host, old, seen))
-                        .thenComparing(host -> !host.isNumeric()))
+                        .thenComparing(host -> !host.isIpAddress()))
                 .forEach(host -> logins.putIfAbsent(names.getOrDefault(host, host), host));
         var endpoints = new HashMap<Url, Url>();
         configured.endpoints().stream()
                 .sorted(Comparator.comparing((Url url) -> seen.answered().stream()
                                 .noneMatch(view -> dialed(view.endpoint()).equals(url)))
-                        .thenComparing(url -> !url.address().isNumeric()))
+                        .thenComparing(url -> !url.address().isIpAddress()))
                 .forEach(url -> endpoints.putIfAbsent(renamed(names, url), url));
         var inventory = new Inventory(
                 configured.name(),

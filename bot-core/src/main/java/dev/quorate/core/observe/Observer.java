@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberData;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
@@ -164,7 +164,7 @@ public final class Observer {
         // The card of a split shows how many keys each side has.
         if (needsUsage
                 || runbook.details().contains(Detail.DATABASES)
-                || Split.in(seen).isPresent()) {
+                || SplitBrain.detect(seen).isPresent()) {
             read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.sampled(seen);
         } else if (runbook.touchesMembers()) {
             read = databases.withHiddenQuotas(databases.withClusterVersion(seen));

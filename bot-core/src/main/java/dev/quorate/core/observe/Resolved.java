@@ -26,8 +26,8 @@ public record Resolved(Map<Address, Set<Address>> addresses) {
 
     /// Whether one is the other without its domain, as `node2` and `node2.example.com` are.
     boolean isShortFor(Address one, Address other) {
-        return !one.isNumeric()
-                && !other.isNumeric()
+        return !one.isIpAddress()
+                && !other.isIpAddress()
                 && !differ(one, other)
                 && (spelling(one).startsWith(spelling(other) + ".")
                         || spelling(other).startsWith(spelling(one) + "."));

@@ -1,8 +1,8 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.CertificateReview;
-import dev.quorate.core.cluster.CertificateReview.Fault;
+import dev.quorate.core.cluster.CertificateValidator;
+import dev.quorate.core.cluster.CertificateValidator.Fault;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -81,12 +81,14 @@ public sealed interface CertificateCheck extends Check {
                 if (!found.hasStaged()) {
                     return Verdict.never("the new certificates on " + host + " are gone");
                 }
-                if (!fingerprint.isEmpty() && !found.fingerprint(KeyPair::next).equals(fingerprint)) {
+                if (!fingerprint.isEmpty()
+                        && !found.fingerprint(KeyPair::stagedOrCurrent).equals(fingerprint)) {
                     return Verdict.never("the new certificates on " + host + " have changed since the plan was made");
                 }
                 return judged(
-                        new CertificateReview(seen, host, found).ofStaged(),
-                        "the new certificates on " + host + " are in order, and end on " + end(found, KeyPair::next));
+                        new CertificateValidator(seen, host, found).checkStaged(),
+                        "the new certificates on " + host + " are in order, and end on "
+                                + end(found, KeyPair::stagedOrCurrent));
             });
         }
     }
@@ -107,7 +109,7 @@ public sealed interface CertificateCheck extends Check {
                                     || found.fingerprint(KeyPair::current).equals(oldFingerprint)
                             ? Verdict.not("the new certificates are not in place on " + host)
                             : judged(
-                                    new CertificateReview(seen, host, found).ofCurrent(),
+                                    new CertificateValidator(seen, host, found).checkCurrent(),
                                     "the certificates on " + host + " now end on " + end(found, KeyPair::current)));
         }
     }
@@ -131,7 +133,7 @@ public sealed interface CertificateCheck extends Check {
                     seen,
                     host,
                     found -> judged(
-                            new CertificateReview(seen, host, found).ofReplaced(),
+                            new CertificateValidator(seen, host, found).checkReplaced(),
                             "the certificates on " + host + " are in order, and end on "
                                     + end(found, KeyPair::current)));
         }
@@ -252,7 +254,7 @@ public sealed interface CertificateCheck extends Check {
                 host,
                 _ -> seen.exam()
                         .certificates()
-                        .on(host)
+                        .findOnHost(host)
                         .map(found -> found.isBusy()
                                 ? Verdict.not("a renewal is still at work on " + host)
                                 : question.apply(found))
@@ -268,7 +270,7 @@ public sealed interface CertificateCheck extends Check {
                 .orElseGet(() -> Verdict.holds(proof));
     }
 
-    private static String end(HostCertificates found, Function<KeyPair, HostCertificates.Content> which) {
-        return found.firstEnd(which).map(Utc::date).orElse("an unknown day");
+    private static String end(HostCertificates found, Function<KeyPair, HostCertificates.CertificateFile> which) {
+        return found.earliestExpiry(which).map(Utc::date).orElse("an unknown day");
     }
 }

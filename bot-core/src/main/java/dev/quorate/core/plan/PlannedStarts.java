@@ -65,11 +65,11 @@ public record PlannedStarts(Plan plan) {
                     .flatMap(List::stream)
                     .filter(host -> !own.contains(host))
                     .collect(Collectors.toSet());
-            return forward.undoingRecovery(Optional.empty(), others);
+            return forward.forRecoveryUndo(Optional.empty(), others);
         }
         // A majority that served when the plan was made is put back as it was, without the copy that it lacked then.
         var served = ClusterId.parse(plan.fingerprint().facts().getOrDefault("cluster", ""));
-        return forward.undoingRecovery(
+        return forward.forRecoveryUndo(
                 served.or(() -> forward.cluster().filter(_ -> !plan.makesItAnew())),
                 served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of());
     }

@@ -133,8 +133,8 @@ public sealed interface RestartCheck extends Check {
 
         public List<String> missing(ClusterState seen) {
             return units().stream()
-                    .filter(name -> DependentUnits.on(host, seen)
-                            .named(name)
+                    .filter(name -> DependentUnits.findOnHost(host, seen)
+                            .findUnit(name)
                             .filter(unit -> starting.contains(name)
                                     ? unit.isUp()
                                     : unit.state() == DependentUnits.State.RUNNING)

@@ -48,10 +48,10 @@ public sealed interface SpaceCheck extends Check {
                 return Verdict.not("the data disk of " + database.where() + " has " + Amounts.bytes(disk)
                         + " free, and the new file needs " + Amounts.bytes(needed));
             }
-            var limit = database.limitReachedBy(pause);
+            var limit = database.findExceededLimit(pause);
             if (limit.isPresent()) {
                 return Verdict.never(database.where() + " would not answer for about " + Amounts.seconds(pause) + ". "
-                        + limit.get().words());
+                        + limit.get().describe());
             }
             return database.sendsSnapshot()
                     ? Verdict.not(database.where() + " is sending a snapshot, which would prolong its pause")

@@ -128,7 +128,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
 
     /// etcd does not open the files for its clients unless it serves them with TLS.
     private Stream<Port> ports() {
-        var isPlain = new TlsFiles(unit).isPlain("ETCD_LISTEN_CLIENT_URLS");
+        var isPlain = new TlsFiles(unit).isPlainHttp("ETCD_LISTEN_CLIENT_URLS");
         return isWrapped()
                 ? Stream.empty()
                 : Stream.concat(isPlain ? Stream.empty() : Stream.of(port("")), Stream.of(port("peer-")));
@@ -137,9 +137,9 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     private Port port(String prefix) {
         var files = new TlsFiles(unit);
         return new Port(
-                files.named(prefix + "cert-file"),
-                files.named(prefix + "key-file"),
-                files.named(prefix + "trusted-ca-file"));
+                files.findPath(prefix + "cert-file"),
+                files.findPath(prefix + "key-file"),
+                files.findPath(prefix + "trusted-ca-file"));
     }
 
     /// A wrapper may start etcd in a container of its own, where the paths mean other files.

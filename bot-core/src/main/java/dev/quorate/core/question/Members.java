@@ -1,6 +1,6 @@
 package dev.quorate.core.question;
 
-import dev.quorate.core.cluster.ClientUrls;
+import dev.quorate.core.cluster.AdvertisedClientUrls;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
@@ -42,7 +42,7 @@ record Members() implements Question {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             rows.add(Report.Row.text(
                     "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + Utc.clock(seen.at())));
-            clear.members().forEach(one -> rows.add(row(clear, one, new ClientUrls(seen).advertisedBy(one))));
+            clear.members().forEach(one -> rows.add(row(clear, one, new AdvertisedClientUrls(seen).advertisedBy(one))));
             return Report.of(rows);
         }
         rows.add(Report.Row.text("I cannot read a current member list of " + seen.name() + ". `diagnose` says why."));

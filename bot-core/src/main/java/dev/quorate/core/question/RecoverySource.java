@@ -94,7 +94,7 @@ public record RecoverySource(Kind kind) implements Question {
         var resort = new LastResort(seen);
         return switch (kind) {
             case RECOVER -> resort.survivor().map(resort::recovery);
-            case RESTORE -> seen.catalog().best().map(resort::restore);
+            case RESTORE -> seen.catalog().bestToRestore().map(resort::restore);
         };
     }
 
@@ -107,9 +107,9 @@ public record RecoverySource(Kind kind) implements Question {
             case RECOVER -> command.object() + " has the newest data that I could read.";
             case RESTORE ->
                 "My newest good snapshot is from "
-                        + Utc.day(seen.catalog().best().orElseThrow().at()) + ".";
+                        + Utc.day(seen.catalog().bestToRestore().orElseThrow().at()) + ".";
         };
-        return Remedy.ask(
+        return Remedy.ofCommand(
                 source
                         + (command.clause().isEmpty()
                                 ? " Use it only if you need that."

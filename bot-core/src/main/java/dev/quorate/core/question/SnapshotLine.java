@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -14,9 +14,9 @@ import java.util.StringJoiner;
 record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState seen) {
     String text() {
         var sentences = new StringJoiner(" ");
-        sentences.add("`" + snapshot.fileName() + "`: " + snapshot.ageInWords(seen.at()) + ", "
+        sentences.add("`" + snapshot.fileName() + "`: " + snapshot.describeAge(seen.at()) + ", "
                 + Amounts.bytes(snapshot.bytes()) + ", revision " + snapshot.revision()
-                + snapshot.keyCount().map(count -> ", " + count.words()).orElse("") + otherId() + ".");
+                + snapshot.keyCount().map(count -> ", " + count.describe()).orElse("") + otherId() + ".");
         snapshot.provenance()
                 .agreement()
                 .filter(found -> found.voters() > 1)
@@ -25,9 +25,9 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
         sentences
                 .add(snapshot.proof().map(this::proof).orElse("No restore test yet."))
                 .add(places());
-        snapshot.login().sentence().ifPresent(sentences::add);
+        snapshot.login().describe().ifPresent(sentences::add);
         snapshot.provenance().held().ifPresent(why -> sentences.add("I keep it, because afterwards " + why + "."));
-        catalog.flaw(snapshot)
+        catalog.findFlaw(snapshot)
                 .filter(flaw -> flaw != SnapshotCatalog.Flaw.DAMAGED)
                 .ifPresent(flaw -> sentences.add("Note that " + flaw.clause() + "."));
         return sentences.toString();
@@ -77,7 +77,7 @@ record SnapshotLine(Snapshot snapshot, SnapshotCatalog catalog, ClusterState see
         }
         var place = snapshot.copy().get();
         var isChecked = seen.schedule().offSite().isPresent()
-                && !seen.schedule().faults().containsKey(ScheduleState.Fault.COPY);
+                && !seen.schedule().faults().containsKey(SnapshotScheduleState.Fault.COPY);
         if (catalog.isOnDisk(snapshot)) {
             return isChecked ? "On my disk and in " + place + "." : "On my disk, and last seen in " + place + ".";
         }

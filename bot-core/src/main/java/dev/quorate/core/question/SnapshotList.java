@@ -52,10 +52,10 @@ record SnapshotList() implements Question {
                 all.isEmpty()
                         ? "I have no snapshot of " + seen.name() + "."
                         : "My newest snapshot of " + seen.name() + " is "
-                                + all.getFirst().ageInWords(seen.at()) + "."));
+                                + all.getFirst().describeAge(seen.at()) + "."));
         rows.addAll(choice(catalog));
         // Those that retention spares are the ones that somebody looks for.
-        var wanted = Stream.of(catalog.latest(), catalog.best(), catalog.lastRestored())
+        var wanted = Stream.of(catalog.latest(), catalog.bestToRestore(), catalog.lastRestored())
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(HashSet::new));
         all.stream().limit(MOST).forEach(wanted::add);
@@ -78,9 +78,9 @@ record SnapshotList() implements Question {
             return Report.of(rows).offering(List.of("diagnose"));
         }
         // `save snapshot` would say that a deletion was meant.
-        var rescue = catalog.best()
+        var rescue = catalog.bestToRestore()
                 .filter(_ -> !catalog.wasReplaced(all.getFirst())
-                        && catalog.betterThan(all.getFirst()).isPresent())
+                        && catalog.findBeforeLoss(all.getFirst()).isPresent())
                 .map(best -> "preview " + BotCommand.restore(best).typed());
         if (rescue.isPresent()) {
             rows.addAll(List.of(
@@ -97,7 +97,7 @@ record SnapshotList() implements Question {
             if (!catalog.newerThan(latest).isEmpty()) {
                 rows.add(Row.text("`latest` means `" + latest.fileName() + "`."));
             }
-            catalog.betterThan(latest)
+            catalog.findBeforeLoss(latest)
                     .ifPresent(good ->
                             rows.add(Row.text("`latest` is from after a loss of data. The snapshot from before is `"
                                     + good.fileName() + "`.")));

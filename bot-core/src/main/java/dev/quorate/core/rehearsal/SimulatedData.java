@@ -57,7 +57,8 @@ final class SimulatedData {
         written = born;
     }
 
-    /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would refuse.
+    /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would
+    /// refuse.
     static Optional<SimulatedData> found(String token, String initialCluster, String name, Instant now) {
         var founders = parseFounders(initialCluster);
         return Genesis.of(token, founders)
@@ -196,7 +197,7 @@ final class SimulatedData {
                 .alarmed(alarms)
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
-        return StoredMembership.correctedBy(
+        return StoredMembership.correctRoles(
                 new StoredMembership.ConfState(ids(Member::voter), ids(Member::learner)), file);
     }
 

@@ -3,8 +3,8 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -65,7 +65,8 @@ final class LocalSnapshotJob {
         var late = clock.elapsed().minus(Collections.max(List.of(due, busySince)));
         if (late.compareTo(BUSY) > 0) {
             notifier.reportFault(
-                    ScheduleState.Fault.LATE, "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
+                    SnapshotScheduleState.Fault.LATE,
+                    "my work on snapshots has taken more than " + Amounts.roughly(BUSY));
         }
     }
 
@@ -86,12 +87,13 @@ final class LocalSnapshotJob {
             }
             recordHolds();
             prune(cancel);
-            notifier.reportRecovery(ScheduleState.Fault.FOLDER, notifier.text().folderWorks());
+            notifier.reportRecovery(
+                    SnapshotScheduleState.Fault.FOLDER, notifier.text().folderWorks());
         } catch (Brake.GaveWay e) {
             LOG.debug("the snapshots of {} wait: {}", ports.cluster(), e.getMessage());
         } catch (IOException e) {
             pause = schedule.retryDelay();
-            notifier.reportFault(ScheduleState.Fault.FOLDER, IoErrorText.describe(e));
+            notifier.reportFault(SnapshotScheduleState.Fault.FOLDER, IoErrorText.describe(e));
         }
         next = failingSince.isPresent()
                 ? clock.elapsed().plus(schedule.retryDelay())
@@ -120,7 +122,8 @@ final class LocalSnapshotJob {
             LOG.info("saved {}: {} bytes, revision {}", taken.path(), taken.bytes(), taken.revision());
             failingSince = Optional.empty();
             due = clock.elapsed().plus(schedule.every());
-            notifier.reportRecovery(ScheduleState.Fault.LATE, notifier.text().backOnSchedule(taken));
+            notifier.reportRecovery(
+                    SnapshotScheduleState.Fault.LATE, notifier.text().backOnSchedule(taken));
             return true;
         } catch (IOException e) {
             LOG.info("no snapshot of {} yet: {}", ports.cluster(), IoErrorText.describe(e));
@@ -129,7 +132,7 @@ final class LocalSnapshotJob {
             var late = Collections.max(
                     List.of(began.minus(failingSince.orElseThrow()), untilDue().negated()));
             if (late.compareTo(schedule.gracePeriod()) >= 0 && !(e instanceof SnapshotScheduler.ShuttingDown)) {
-                notifier.reportFault(ScheduleState.Fault.LATE, IoErrorText.describe(e));
+                notifier.reportFault(SnapshotScheduleState.Fault.LATE, IoErrorText.describe(e));
             }
             return false;
         }
@@ -140,7 +143,7 @@ final class LocalSnapshotJob {
         for (var name : ports.folder().broken()) {
             notifier.tellOnce("broken " + name, notifier.text().snapshotDamaged(name, "its size has changed"));
         }
-        for (var snapshot : known.diskCatalog().sound().toList()) {
+        for (var snapshot : known.diskCatalog().undamaged().toList()) {
             if (ports.folder().hasChanged(snapshot)) {
                 reread(snapshot, cancel);
             }
@@ -155,11 +158,11 @@ final class LocalSnapshotJob {
         var snapshot = waiting.getFirst();
         var verdict = verifier.verify(snapshot, cancel);
         recordResult(snapshot, verdict.proof());
-        known.setFault(ScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
-        verdict.hindrance().ifPresent(why -> notifier.reportFault(ScheduleState.Fault.RESTORE_TEST, why));
+        known.setFault(SnapshotScheduleState.Fault.RESTORE_TEST, verdict.hindrance());
+        verdict.hindrance().ifPresent(why -> notifier.reportFault(SnapshotScheduleState.Fault.RESTORE_TEST, why));
         if (verdict.proof().kind() == Proof.Kind.RESTORED) {
             notifier.reportRecovery(
-                    ScheduleState.Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
+                    SnapshotScheduleState.Fault.RESTORE_TEST, notifier.text().restoreTestWorks(snapshot));
         }
         if (verdict.proof().kind() != Proof.Kind.DAMAGED && snapshot.equals(all.getFirst())) {
             notifier.tellResolved(DAMAGED, notifier.text().snapshotIsGood(snapshot, verdict.proof()));
@@ -183,7 +186,7 @@ final class LocalSnapshotJob {
     /// Disks rot. With each new snapshot one of the older ones is read again, in turn.
     private void rereadOne(Brake cancel) throws IOException {
         var older = known.diskCatalog()
-                .sound()
+                .undamaged()
                 .skip(1)
                 .sorted(Comparator.comparing(Snapshot::at))
                 .toList();
@@ -211,11 +214,11 @@ final class LocalSnapshotJob {
         var catalog = known.catalog();
         var losses = new HashSet<Provenance.KeysLost>();
         for (var file : ports.folder().snapshots().reversed()) {
-            var found = catalog.named(file.fileName()).orElse(file);
-            if (file.provenance().completedBy(found.provenance()).equals(file.provenance())) {
+            var found = catalog.findByName(file.fileName()).orElse(file);
+            if (file.provenance().fillGapsFrom(found.provenance()).equals(file.provenance())) {
                 continue;
             }
-            known.updateMetadata(file, noted -> noted.completedBy(found.provenance()));
+            known.updateMetadata(file, noted -> noted.fillGapsFrom(found.provenance()));
             var isNewHold = file.provenance().held().isEmpty()
                     && found.provenance().held().isPresent();
             if (isNewHold

@@ -3,9 +3,9 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
@@ -99,7 +99,7 @@ final class OffSiteCopier {
     }
 
     void reportFault(String why) {
-        notifier.reportFault(ScheduleState.Fault.COPY, storage.name() + ": " + why);
+        notifier.reportFault(SnapshotScheduleState.Fault.COPY, storage.name() + ": " + why);
     }
 
     /// Copies one snapshot at most, so that no cluster's backlog delays the others.
@@ -114,7 +114,8 @@ final class OffSiteCopier {
             }
             failingSince = Optional.empty();
             waitingSince = Optional.empty();
-            notifier.reportRecovery(ScheduleState.Fault.COPY, notifier.text().copyWorks(storage));
+            notifier.reportRecovery(
+                    SnapshotScheduleState.Fault.COPY, notifier.text().copyWorks(storage));
         } catch (Brake.GaveWay e) {
             LOG.debug("the copies to {} wait: {}", storage.name(), e.getMessage());
         } catch (IOException e) {
@@ -170,7 +171,7 @@ final class OffSiteCopier {
 
     /// Those that guard against a loss come first, then the newest.
     private List<Snapshot> listUncopied(SnapshotCatalog catalog) {
-        return catalog.sound()
+        return catalog.undamaged()
                 .filter(one -> one.proof().isPresent() && !one.isOfAnotherTool() && !isCopied(one))
                 .sorted(Comparator.comparing(one -> !catalog.guardsAgainstLoss(one)))
                 .toList();
@@ -183,7 +184,8 @@ final class OffSiteCopier {
     private void forgetLostCopies() throws IOException {
         var there = known.offSiteCatalog();
         var lost = known.files().stream()
-                .filter(file -> isCopied(file) && there.named(file.fileName()).isEmpty())
+                .filter(file ->
+                        isCopied(file) && there.findByName(file.fileName()).isEmpty())
                 .toList();
         for (var file : lost) {
             known.updateMetadata(file, Provenance::withoutCopy);
@@ -216,7 +218,7 @@ final class OffSiteCopier {
         }
         checks.noteWritten(snapshot, known.listOffSite(calls, OffSiteCaller.SHORT, cancel));
         if (known.offSiteCatalog()
-                .sound()
+                .undamaged()
                 .noneMatch(copy -> copy.fileName().equals(snapshot.fileName())
                         && copy.sha256().equals(snapshot.sha256()))) {
             throw new IOException("it took " + snapshot.fileName() + ", and does not list it whole");
@@ -233,11 +235,11 @@ final class OffSiteCopier {
     private void updateMetadata(Brake cancel) throws IOException {
         var catalog = known.catalog();
         for (var copy : known.scheduleState().offSite().orElseThrow().copies()) {
-            var found = catalog.named(copy.fileName()).orElse(copy);
-            var completed = copy.with(copy.provenance().completedBy(found.provenance()));
+            var found = catalog.findByName(copy.fileName()).orElse(copy);
+            var completed = copy.with(copy.provenance().fillGapsFrom(found.provenance()));
             if (!completed.equals(copy) && !copy.is(Proof.Kind.DAMAGED)) {
                 if (known.ports().findSnapshot(copy.fileName()).isEmpty()
-                        && catalog.lossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
+                        && catalog.listLossesBefore(catalog.all().getFirst()).indexOf(found) == 0) {
                     notifier.tellOnce("held " + copy.fileName(), notifier.text().snapshotHeld(found));
                 }
                 tryUnlessRefused("rewrite the note of " + copy.fileName(), cancel, watched -> {
@@ -253,14 +255,14 @@ final class OffSiteCopier {
     private void prune(Brake cancel) throws IOException {
         var onDisk = known.diskCatalog();
         var there = known.offSiteCatalog();
-        var series = Provenance.Sequence.seriesOf(onDisk.all());
+        var series = Provenance.Sequence.findSeries(onDisk.all());
         Predicate<Snapshot> isOwn = one -> ownUnnumbered.contains(one.fileName())
                 || (one.isScheduled()
                         && series.isPresent()
                         && series.equals(one.provenance().sequence().map(Provenance.Sequence::series)));
         var expired = new Retention(schedule.keep(), isOwn, Set.of()).findExpired(known.catalog());
         var hasDeleted = false;
-        for (var copy : there.sound().toList().reversed()) {
+        for (var copy : there.undamaged().toList().reversed()) {
             if (expired.contains(copy.fileName()) && !onDisk.isOnDisk(copy) && !there.guardsAgainstLoss(copy)) {
                 hasDeleted |= tryUnlessRefused("delete " + copy.fileName(), cancel, watched -> {
                     storage.delete(copy.fileName(), watched);

@@ -58,7 +58,7 @@ final class OffSiteVerifier {
         if (known.ports().storage().canOpen()) {
             queueCopies(listed);
             for (var name : waiting.stream().limit(1).toList()) {
-                for (var copy : known.offSiteCatalog().named(name).stream().toList()) {
+                for (var copy : known.offSiteCatalog().findByName(name).stream().toList()) {
                     readBack(copy, cancel);
                 }
                 waiting.remove(name);
@@ -87,7 +87,7 @@ final class OffSiteVerifier {
         listed.forEach(copy -> now.put(copy.snapshot().fileName(), copy.version()));
         if (versions.isEmpty()) {
             var there = known.offSiteCatalog();
-            Stream.of(there.best(), there.latest())
+            Stream.of(there.bestToRestore(), there.latest())
                     .flatMap(Optional::stream)
                     .map(Snapshot::fileName)
                     .filter(name -> known.ports().findSnapshot(name).isEmpty())
@@ -128,7 +128,11 @@ final class OffSiteVerifier {
             if (!e.mayOnlyLackItsKey()) {
                 known.ports()
                         .storage()
-                        .describe(known.offSiteCatalog().named(copy.fileName()).orElse(copy), cancel);
+                        .describe(
+                                known.offSiteCatalog()
+                                        .findByName(copy.fileName())
+                                        .orElse(copy),
+                                cancel);
             }
             return false;
         }

@@ -23,10 +23,10 @@ record Retention(RetentionPolicy keep, Predicate<Snapshot> isOwn, Set<String> in
         var needed = new HashSet<>(keep.select(own));
         // Damaged or empty snapshots, and those of a stranger, push out no others.
         needed.addAll(keep.select(
-                own.stream().filter(one -> catalog.flaw(one).isEmpty()).toList()));
-        var sound = catalog.sound().filter(one -> !one.isOfAnotherTool()).toList();
+                own.stream().filter(one -> catalog.findFlaw(one).isEmpty()).toList()));
+        var sound = catalog.undamaged().filter(one -> !one.isOfAnotherTool()).toList();
         Stream.of(
-                        catalog.lastAgreed(),
+                        catalog.lastWithMajority(),
                         findFirst(sound, one -> one.is(Proof.Kind.RESTORED)),
                         findFirst(sound, one -> one.proof().isPresent()),
                         findFirst(sound, one -> one.copy().isPresent()),

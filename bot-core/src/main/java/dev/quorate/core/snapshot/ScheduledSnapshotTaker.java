@@ -49,7 +49,7 @@ final class ScheduledSnapshotTaker {
                 .orElseThrow();
         // A repair begins with a snapshot of its own, which must fit as well.
         ports.requireSpace(2 * bytes);
-        var last = known.diskCatalog().sound().filter(Snapshot::isScheduled).findFirst();
+        var last = known.diskCatalog().undamaged().filter(Snapshot::isScheduled).findFirst();
         var differed = last.flatMap(one -> one.provenance().agreement())
                 .filter(then -> !then.differing().isEmpty());
         // Hashes compare only between two compactions, and a long transfer may see one. So they come first.
@@ -64,7 +64,7 @@ final class ScheduledSnapshotTaker {
         }
         var saved = save(endpoint, ports.cancelIfDiskLow(bytes, cancel));
         known.updateMetadata(
-                saved, noted -> known.numberAfterCopies(noted).scheduled(hash).compared(chosen.agreement()));
+                saved, noted -> known.numberAfterCopies(noted).scheduled(hash).withAgreement(chosen.agreement()));
         failures = 0;
         notifier.reportAgreement(chosen);
         return saved;

@@ -103,10 +103,10 @@ final class SnapshotFetcher {
             return READY;
         }
         var copies = known.listOffSite(calls, OffSiteCaller.SHORT, cancel);
-        var copy = known.offSiteCatalog().named(name);
+        var copy = known.offSiteCatalog().findByName(name);
         if (copy.isPresent()) {
-            var more = known.catalog().named(name).orElse(copy.get()).provenance();
-            fetch(copy.get().with(copy.get().provenance().completedBy(more)), meanwhile);
+            var more = known.catalog().findByName(name).orElse(copy.get()).provenance();
+            fetch(copy.get().with(copy.get().provenance().fillGapsFrom(more)), meanwhile);
         } else if (!copies.isEmpty() && file.isEmpty()) {
             return refusal(
                     "There is no usable snapshot `" + name + "` in "
@@ -141,7 +141,8 @@ final class SnapshotFetcher {
             calls.call(OffSiteCaller.transferDeadline(copy), cancel, watched -> {
                 try (var bytes = storage.open(name, watched)) {
                     ports.folder()
-                            .receive(copy.with(copy.provenance().fetched()), bytes, ports.cancelIfDiskLow(0, watched));
+                            .receive(
+                                    copy.with(copy.provenance().asFetched()), bytes, ports.cancelIfDiskLow(0, watched));
                 }
                 return true;
             });

@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.SecondPlace;
@@ -31,14 +31,14 @@ final class SnapshotIndex {
     private final SnapshotPorts ports;
     private final Clock clock;
     private final Supplier<Lineage> lineage;
-    private final Map<ScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
+    private final Map<SnapshotScheduleState.Fault, String> faults = new ConcurrentHashMap<>();
     private final Map<String, Damage> damagedCopies = new ConcurrentHashMap<>();
     private final Set<String> uncountable = ConcurrentHashMap.newKeySet();
     /// Those of another bot may have come after these files, but not after any later one.
     private final Set<String> filesAtStart;
     private final AtomicInteger notesWritten = new AtomicInteger();
     private volatile List<SecondPlace.Listed> listed = List.of();
-    private volatile Optional<ScheduleState.OffSite> offSite = Optional.empty();
+    private volatile Optional<SnapshotScheduleState.OffSiteListing> offSite = Optional.empty();
 
     /// Holds for one version of a copy.
     private record Damage(String version, Proof proof) {}
@@ -71,11 +71,11 @@ final class SnapshotIndex {
         return lineage.get();
     }
 
-    ScheduleState scheduleState() {
-        return new ScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
+    SnapshotScheduleState scheduleState() {
+        return new SnapshotScheduleState(offSite, new HashMap<>(faults), notesWritten.get());
     }
 
-    void setFault(ScheduleState.Fault fault, Optional<String> why) {
+    void setFault(SnapshotScheduleState.Fault fault, Optional<String> why) {
         why.ifPresentOrElse(clause -> faults.put(fault, clause), () -> faults.remove(fault));
     }
 
@@ -126,7 +126,7 @@ final class SnapshotIndex {
         cancel.check();
         var count = ports.tester().keys(file, cancel);
         if (count.isPresent()) {
-            updateMetadata(file, noted -> noted.counted(count.get()));
+            updateMetadata(file, noted -> noted.withKeyCount(count.get()));
         } else {
             uncountable.add(file.sha256());
         }
@@ -146,34 +146,34 @@ final class SnapshotIndex {
     /// clock. If either bot's clock was wrong, this moves them behind the other's.
     synchronized void renumber() throws IOException {
         var files = files();
-        var series = Provenance.Sequence.seriesOf(files);
+        var series = Provenance.Sequence.findSeries(files);
         Predicate<Snapshot> isOwn = one ->
                 one.provenance().sequence().map(Provenance.Sequence::series).equals(series);
         var theirs = listed.stream()
                 .map(SecondPlace.Listed::snapshot)
                 .filter(isOwn.negate())
-                .max(Comparator.comparingLong(Snapshot::number));
+                .max(Comparator.comparingLong(Snapshot::sequenceNumber));
         if (series.isEmpty() || theirs.isEmpty()) {
             return;
         }
         var lastCopied = listed.stream()
                 .map(SecondPlace.Listed::snapshot)
                 .filter(isOwn)
-                .mapToLong(Snapshot::number)
+                .mapToLong(Snapshot::sequenceNumber)
                 .max()
                 .orElse(0);
         var later = files.stream()
                 .filter(isOwn)
-                .filter(file -> file.number() > lastCopied)
-                .sorted(Comparator.comparingLong(Snapshot::number))
+                .filter(file -> file.sequenceNumber() > lastCopied)
+                .sorted(Comparator.comparingLong(Snapshot::sequenceNumber))
                 .dropWhile(file -> !isAfter(file, theirs.get()))
                 .toList();
-        var number = theirs.get().number();
+        var number = theirs.get().sequenceNumber();
         for (var file : later) {
-            number = Math.max(number + 1, file.number());
+            number = Math.max(number + 1, file.sequenceNumber());
             var sequence = new Provenance.Sequence(series.get(), number);
-            if (number != file.number()) {
-                updateMetadata(file, noted -> noted.numbered(sequence));
+            if (number != file.sequenceNumber()) {
+                updateMetadata(file, noted -> noted.withSequence(sequence));
             }
         }
     }
@@ -181,12 +181,12 @@ final class SnapshotIndex {
     /// For a snapshot that was just taken. Its number follows the files, and the last of those may have been lost.
     Provenance numberAfterCopies(Provenance noted) {
         var last = listed.stream()
-                .mapToLong(copy -> copy.snapshot().number())
+                .mapToLong(copy -> copy.snapshot().sequenceNumber())
                 .max()
                 .orElse(0);
         return noted.sequence()
                 .filter(own -> own.number() <= last)
-                .map(own -> noted.numbered(new Provenance.Sequence(own.series(), last + 1)))
+                .map(own -> noted.withSequence(new Provenance.Sequence(own.series(), last + 1)))
                 .orElse(noted);
     }
 
@@ -208,7 +208,7 @@ final class SnapshotIndex {
     }
 
     private synchronized void publishListing() {
-        offSite = Optional.of(new ScheduleState.OffSite(
+        offSite = Optional.of(new SnapshotScheduleState.OffSiteListing(
                 ports.storage().name(),
                 clock.now(),
                 listed.stream().map(this::withKnownDamage).toList()));

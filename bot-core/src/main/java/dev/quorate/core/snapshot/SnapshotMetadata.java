@@ -61,7 +61,7 @@ public final class SnapshotMetadata {
     /// otherwise be read from the file.
     public static SnapshotMetadata forCopy(Snapshot snapshot) {
         var known = snapshot.provenance().withoutCopy();
-        var made = of(snapshot.with(snapshot.keyCount().map(known::counted).orElse(known)), Optional.empty());
+        var made = of(snapshot.with(snapshot.keyCount().map(known::withKeyCount).orElse(known)), Optional.empty());
         List.of("proof.detail", "proof.keys", "proof.keys.unleased", "proof.keys.permanent")
                 .forEach(made.note::remove);
         snapshot.alarms().stream()

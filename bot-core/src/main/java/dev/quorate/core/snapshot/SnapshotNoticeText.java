@@ -3,15 +3,15 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.port.SecondPlace;
 
 /// What a cluster's rooms are told about its snapshots. `why` is always a clause.
 record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSchedule schedule) {
 
-    String describeFault(ScheduleState.Fault fault, String why) {
+    String describeFault(SnapshotScheduleState.Fault fault, String why) {
         return switch (fault) {
             case LATE -> snapshotMissed(why);
             case COPY -> copyFailed(why);
@@ -127,7 +127,7 @@ record SnapshotNoticeText(SnapshotIndex known, SnapshotPorts ports, SnapshotSche
         return known.catalogWithoutRecord()
                 .latest()
                 .map(one -> "The newest usable snapshot is "
-                        + one.ageInWords(known.clock().now()) + ".")
+                        + one.describeAge(known.clock().now()) + ".")
                 .orElse("I have no usable snapshot of it.");
     }
 

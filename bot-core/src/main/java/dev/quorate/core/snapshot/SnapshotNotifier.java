@@ -1,6 +1,6 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.port.SnapshotFolder;
 import java.io.IOException;
 import java.util.List;
@@ -31,8 +31,8 @@ final class SnapshotNotifier {
         text = new SnapshotNoticeText(known, known.ports(), schedule);
         toldKeys = new TreeSet<>(known.ports().folder().recall(SnapshotFolder.Memo.TOLD));
         // A restart ends no fault.
-        for (var fault : ScheduleState.Fault.values()) {
-            var start = fault == ScheduleState.Fault.COPY
+        for (var fault : SnapshotScheduleState.Fault.values()) {
+            var start = fault == SnapshotScheduleState.Fault.COPY
                     ? known.ports().offSiteStorage().map(place -> place.name() + ": ")
                     : Optional.of("");
             known.setFault(
@@ -46,7 +46,7 @@ final class SnapshotNotifier {
         return text;
     }
 
-    synchronized void reportFault(ScheduleState.Fault fault, String why) {
+    synchronized void reportFault(SnapshotScheduleState.Fault fault, String why) {
         known.setFault(fault, Optional.of(why));
         if (!toldKeys.contains(faultKey(fault))) {
             sayUnlessWatched(text.describeFault(fault, why));
@@ -58,14 +58,14 @@ final class SnapshotNotifier {
     /// This is news even to those who know that restore tests fail, since they now have to switch them on again.
     synchronized void reportSuspended(String why) {
         if (toldKeys.add(SUSPENDED)) {
-            toldKeys.remove(faultKey(ScheduleState.Fault.RESTORE_TEST));
+            toldKeys.remove(faultKey(SnapshotScheduleState.Fault.RESTORE_TEST));
         }
-        reportFault(ScheduleState.Fault.RESTORE_TEST, why);
+        reportFault(SnapshotScheduleState.Fault.RESTORE_TEST, why);
     }
 
-    synchronized void reportRecovery(ScheduleState.Fault fault, String words) {
+    synchronized void reportRecovery(SnapshotScheduleState.Fault fault, String words) {
         known.setFault(fault, Optional.empty());
-        if (fault == ScheduleState.Fault.RESTORE_TEST) {
+        if (fault == SnapshotScheduleState.Fault.RESTORE_TEST) {
             toldKeys.remove(SUSPENDED);
         }
         if (toldKeys.contains(faultKey(fault))) {
@@ -83,7 +83,7 @@ final class SnapshotNotifier {
         }
     }
 
-    private static String faultKey(ScheduleState.Fault fault) {
+    private static String faultKey(SnapshotScheduleState.Fault fault) {
         return switch (fault) {
             case LATE -> "MISSED";
             case COPY -> "COPY";

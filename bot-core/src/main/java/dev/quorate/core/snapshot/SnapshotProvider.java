@@ -1,7 +1,7 @@
 package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -16,8 +16,8 @@ public interface SnapshotProvider {
     Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException;
 
     /// Never waits.
-    default ScheduleState scheduleState(ClusterName cluster) {
-        return ScheduleState.UNKNOWN;
+    default SnapshotScheduleState scheduleState(ClusterName cluster) {
+        return SnapshotScheduleState.UNKNOWN;
     }
 
     sealed interface Result {

@@ -2,7 +2,7 @@ package dev.quorate.core.snapshot;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Brake;
@@ -143,7 +143,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
                                 one.localJob().runPass(this::yieldToRuns);
                                 one.copier().ifPresent(OffSiteCopier::wakeIfNeeded);
                             },
-                            () -> one.notifier().reportFault(ScheduleState.Fault.FOLDER, BROKE_OFF)));
+                            () -> one.notifier().reportFault(SnapshotScheduleState.Fault.FOLDER, BROKE_OFF)));
             if (isCountDue()) {
                 nextCount = clock.elapsed().plus(BETWEEN_COUNTS);
                 clusters.values().stream()
@@ -234,7 +234,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
     }
 
     @Override
-    public ScheduleState scheduleState(ClusterName cluster) {
+    public SnapshotScheduleState scheduleState(ClusterName cluster) {
         return Objects.requireNonNull(clusters.get(cluster)).known().scheduleState();
     }
 

@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
                 var renamed = RenamedFlag.ALL.stream()
                         .filter(flag -> isDropped(flag.name())
                                 && !findSettings(unit, flag.name()::equals).isEmpty())
-                        .map(flag -> flag.replacementIn(unit))
+                        .map(flag -> flag.adviseFor(unit))
                         .toList();
                 if (!renamed.isEmpty()) {
                     steps.add("In the settings of etcd on " + member.where() + ", " + String.join("; ", renamed)

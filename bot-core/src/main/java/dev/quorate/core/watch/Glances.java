@@ -178,12 +178,12 @@ final class Glances {
         var byMetrics = history.noteKeys(seen);
         if (byMetrics.isPresent()) {
             var counted = observer.observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.KEY_HISTORY));
-            KeyLoss.confirming(byMetrics.get(), counted).ifPresent(fall -> history.noteDeletion(seen.at(), fall));
+            KeyLoss.confirmFall(byMetrics.get(), counted).ifPresent(fall -> history.noteDeletion(seen.at(), fall));
         }
     }
 
-    /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's flag.
-    /// So a member counts for as long as it serves nothing but its metrics after a defragmentation.
+    /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's
+    /// flag. So a member counts for as long as it serves nothing but its metrics after a defragmentation.
     private Set<String> defragmenting(ClusterState seen) {
         if (Sight.isWhole(seen)) {
             return Set.of();

@@ -3,7 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 /// - `rooms`: takes a notice for a place
 public record Surroundings(
         UnaryOperator<ClusterState> remembering,
-        Function<ClusterName, ScheduleState> schedules,
+        Function<ClusterName, SnapshotScheduleState> schedules,
         Function<ClusterName, List<OpenRun>> runs,
         Function<ClusterName, PlannedEffects> planned,
         Function<Inventory, Planner> planners,

@@ -48,10 +48,10 @@ class AdvisorTest {
     void no_word_switches_the_check_off(String words) {
         refused.put(RECOVER, Remedy.diagnose());
 
-        assertThat(advisor.completeRefusal(refusal(Remedy.ask(words, RECOVER)), NO_ADVICE)
+        assertThat(advisor.completeRefusal(refusal(Remedy.ofCommand(words, RECOVER)), NO_ADVICE)
                         .instead())
                 .isEqualTo("Ask `diagnose`.");
-        assertThat(advisor.completeRefusal(refusal(Remedy.ask(words, START)), NO_ADVICE)
+        assertThat(advisor.completeRefusal(refusal(Remedy.ofCommand(words, START)), NO_ADVICE)
                         .remedy()
                         .commands())
                 .containsExactly(START);
@@ -60,9 +60,10 @@ class AdvisorTest {
     @Test
     void a_caution_stays_when_its_command_goes() {
         refused.put(RECOVER, Remedy.diagnose());
-        var remedy = Remedy.ask(RECOVER).then("Or give that data up.").withCaution("Hands off that host.");
+        var remedy =
+                Remedy.ofCommand(RECOVER).thenByHand("Or give that data up.").withCaution("Hands off that host.");
 
-        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ask("Remove it.", REMOVE)))
+        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ofCommand("Remove it.", REMOVE)))
                         .instead())
                 .isEqualTo("Hands off that host. It is down.\nRemove it. Ask me:\n`remove member 10.0.1.2`");
     }
@@ -72,7 +73,7 @@ class AdvisorTest {
         refused.put(RECOVER, Remedy.diagnose());
         refused.put(START, Remedy.diagnose());
 
-        assertThat(on(Remedy.byHand("Mend it.").then("Start it.", START).or("Rebuild it.", RECOVER))
+        assertThat(on(Remedy.byHand("Mend it.").thenCommand("Start it.", START).orCommand("Rebuild it.", RECOVER))
                         .commands())
                 .containsExactly(START.typed());
     }
@@ -80,18 +81,19 @@ class AdvisorTest {
     @Test
     void a_later_command_stands_and_falls_with_the_one_before_it_and_gets_no_button() {
         refused.put(START, Remedy.diagnose());
-        var advice = on(Remedy.ask(REMOVE).then("Start it.", START));
+        var advice = on(Remedy.ofCommand(REMOVE).thenCommand("Start it.", START));
 
         assertThat(Remedy.of(advice.nextStep()).commands()).containsExactly(REMOVE, START);
         assertThat(advice.commands()).containsExactly(REMOVE.typed());
-        assertThat(on(Remedy.ask(START).then("Remove it.", REMOVE)).nextStep()).isEmpty();
+        assertThat(on(Remedy.ofCommand(START).thenCommand("Remove it.", REMOVE)).nextStep())
+                .isEmpty();
     }
 
     @Test
     void a_chain_of_refusals_ends_at_the_work_that_the_last_one_needs() {
-        refused.put(START, Remedy.ask(RECOVER).withCaution("Hands off."));
+        refused.put(START, Remedy.ofCommand(RECOVER).withCaution("Hands off."));
         refused.put(RECOVER, Remedy.beforeAskingAgain("Make room."));
-        var advice = on(Remedy.ask(START));
+        var advice = on(Remedy.ofCommand(START));
 
         assertThat(advice.nextStep().getFirst().words()).contains("Hands off.").endsWith("Make room.");
         assertThat(advice.commands()).containsExactly(RECOVER.typed());
@@ -102,19 +104,19 @@ class AdvisorTest {
 
     @Test
     void refusals_that_point_at_each_other_advise_neither() {
-        refused.put(START, Remedy.ask(RECOVER));
-        refused.put(RECOVER, Remedy.ask(START));
+        refused.put(START, Remedy.ofCommand(RECOVER));
+        refused.put(RECOVER, Remedy.ofCommand(START));
 
-        assertThat(on(Remedy.ask(START)).first()).isEmpty();
+        assertThat(on(Remedy.ofCommand(START)).first()).isEmpty();
     }
 
     @Test
     void a_refusal_ends_with_the_alternative_that_the_diagnosis_has_chosen() {
         var remedy = Remedy.byHand("Mend it.")
-                .or("If it is lost, rebuild it.", RECOVER)
-                .or("Or remove it.", REMOVE);
+                .orCommand("If it is lost, rebuild it.", RECOVER)
+                .orCommand("Or remove it.", REMOVE);
 
-        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ask("Rebuild it.", RECOVER)))
+        assertThat(advisor.completeRefusal(refusal(remedy), on(Remedy.ofCommand("Rebuild it.", RECOVER)))
                         .remedy()
                         .commands())
                 .containsExactly(REMOVE, RECOVER);
@@ -125,10 +127,10 @@ class AdvisorTest {
         refused.put(
                 START,
                 Remedy.byHand("Wait for it.")
-                        .or("If it is gone, remove it.", REMOVE)
+                        .orCommand("If it is gone, remove it.", REMOVE)
                         .thenAskAgain());
         refused.put(REMOVE, Remedy.beforeAskingAgain("Reload systemd."));
-        var advice = on(Remedy.ask(START));
+        var advice = on(Remedy.ofCommand(START));
 
         assertThat(Remedy.of(advice.nextStep()).text())
                 .containsSubsequence("Wait for it.", "If it is gone", "Reload systemd.");

@@ -37,8 +37,8 @@ class QuotaSettingTest {
     void a_quota_is_read_as_etcd_reads_it(String text, @Nullable Long asVariable, @Nullable Long inFile) {
         var file = new HostView.ConfigFile("/etc/etcd.yaml", "", new TreeMap<>(Map.of("quota-backend-bytes", text)));
 
-        assertThat(unit(text, Optional.empty()).readableQuota()).isEqualTo(Optional.ofNullable(asVariable));
-        assertThat(unit("1", Optional.of(file)).readableQuota()).isEqualTo(Optional.ofNullable(inFile));
+        assertThat(unit(text, Optional.empty()).parseQuota()).isEqualTo(Optional.ofNullable(asVariable));
+        assertThat(unit("1", Optional.of(file)).parseQuota()).isEqualTo(Optional.ofNullable(inFile));
     }
 
     private static HostView.UnitFacts unit(String variable, Optional<HostView.ConfigFile> file) {

@@ -37,7 +37,7 @@ final class StoredMembershipTest {
                 new ConfChange(7, Kind.UPDATE, moved));
 
         assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), RaftSnapshot.NONE, 1, log)
-                        .members(100))
+                        .membersAtCommit(100))
                 .containsExactly(moved, voter(2));
     }
 
@@ -45,11 +45,11 @@ final class StoredMembershipTest {
     void raft_s_own_roles_correct_a_database_unless_they_are_from_before_a_restore() {
         var stale = database("3.5.0", voter(1), learner(2), learner(3), voter(4));
 
-        assertThat(StoredMembership.correctedBy(
+        assertThat(StoredMembership.correctRoles(
                                 new ConfState(Set.of(Scene.id(1), Scene.id(2)), Set.of(Scene.id(3))), stale)
                         .members())
                 .containsExactly(voter(1), voter(2), learner(3));
-        assertThat(StoredMembership.correctedBy(new ConfState(Set.of(Scene.id(9)), Set.of()), stale))
+        assertThat(StoredMembership.correctRoles(new ConfState(Set.of(Scene.id(9)), Set.of()), stale))
                 .isEqualTo(stale);
     }
 
@@ -58,9 +58,9 @@ final class StoredMembershipTest {
         var restored = database("3.4.0", voter(1), voter(2));
         var snapshot = new RaftSnapshot(10, List.of(voter(1)));
 
-        assertThat(new StoredMembership(restored, snapshot, 11, List.of()).members(100))
+        assertThat(new StoredMembership(restored, snapshot, 11, List.of()).membersAtCommit(100))
                 .containsExactly(voter(1));
-        assertThat(new StoredMembership(restored, snapshot, 50, List.of()).members(100))
+        assertThat(new StoredMembership(restored, snapshot, 50, List.of()).membersAtCommit(100))
                 .containsExactly(voter(1), voter(2));
         assertThat(new StoredMembership(restored, snapshot, 50, List.of()).needsEarlierEntries(100))
                 .isTrue();
@@ -77,7 +77,7 @@ final class StoredMembershipTest {
                                 new RaftSnapshot(10, List.of(voter(7))),
                                 1,
                                 log)
-                        .members(101))
+                        .membersAtCommit(101))
                 .containsExactly(voter(1), voter(2));
     }
 
@@ -90,7 +90,7 @@ final class StoredMembershipTest {
                 new ConfChange(4, Kind.ADD, learner(3)));
 
         assertThat(new StoredMembership(database("3.5.0", voter(1), learner(2)), RaftSnapshot.NONE, 1, log)
-                        .members(100))
+                        .membersAtCommit(100))
                 .containsExactly(voter(1), learner(2));
     }
 }

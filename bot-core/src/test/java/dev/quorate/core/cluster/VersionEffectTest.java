@@ -27,14 +27,14 @@ final class VersionEffectTest {
         "all, 3.4.23, true"
     })
     void ranges_have_both_their_ends(String words, String version, boolean has) {
-        assertThat(VersionRanges.of(words).has(version(version))).isEqualTo(has);
+        assertThat(VersionRanges.of(words).contains(version(version))).isEqualTo(has);
     }
 
     @Test
     void several_ranges_can_be_combined_and_a_misprint_is_no_range() {
         var ranges = VersionRanges.of("3.4, 3.5.0 to 3.5.21, 3.6.0");
-        assertThat(List.of("3.4.1", "3.5.21", "3.6.0")).allMatch(one -> ranges.has(version(one)));
-        assertThat(List.of("3.3.9", "3.5.22", "3.6.1")).noneMatch(one -> ranges.has(version(one)));
+        assertThat(List.of("3.4.1", "3.5.21", "3.6.0")).allMatch(one -> ranges.contains(version(one)));
+        assertThat(List.of("3.3.9", "3.5.22", "3.6.1")).noneMatch(one -> ranges.contains(version(one)));
         assertThatThrownBy(() -> VersionRanges.of("3.5 till 3.6")).isInstanceOf(IllegalArgumentException.class);
     }
 

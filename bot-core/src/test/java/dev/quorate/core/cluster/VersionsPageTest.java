@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.settings.RenamedFlag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,9 +12,9 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Planner;
@@ -28,8 +28,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SnapshotFindingsTest {
-    private static final ScheduleState LATE =
-            new ScheduleState(Optional.empty(), Map.of(ScheduleState.Fault.LATE, "my disk is full"));
+    private static final SnapshotScheduleState LATE =
+            new SnapshotScheduleState(Optional.empty(), Map.of(SnapshotScheduleState.Fault.LATE, "my disk is full"));
     private static final Snapshot DIFFERED = compared(9, 2, Scene.id(2));
 
     @Test
@@ -100,7 +100,7 @@ class SnapshotFindingsTest {
         return new Snapshot(Scene.AT.minus(Duration.ofHours(hoursAgo)), hoursAgo + ".db", 1, "", 2)
                 .with(Provenance.OF_A_PLAN
                         .from(Scene.CLUSTER)
-                        .compared(new MemberAgreement(agreeing, 3, List.of(differing))));
+                        .withAgreement(new MemberAgreement(agreeing, 3, List.of(differing))));
     }
 
     private static ClusterState with(Snapshot... newestFirst) {

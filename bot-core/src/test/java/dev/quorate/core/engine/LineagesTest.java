@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.SnapshotUses;
 import dev.quorate.core.engine.PastRun.Kind;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.RunState;
@@ -24,7 +24,7 @@ final class LineagesTest {
 
     private static PastRun done(Kind kind, ClusterId id) {
         return new PastRun(
-                SnapshotUses.NONE,
+                RecordedSnapshotUses.NONE,
                 kind,
                 id,
                 Optional.empty(),
@@ -64,7 +64,7 @@ final class LineagesTest {
     @Test
     void a_restore_that_was_cut_off_gives_nothing_up_and_its_revision_and_its_hosts_count() {
         var cut = new PastRun(
-                SnapshotUses.NONE,
+                RecordedSnapshotUses.NONE,
                 Kind.RESTORE,
                 RESTORED,
                 Optional.of(FIRST),
@@ -92,7 +92,7 @@ final class LineagesTest {
     void a_restore_connects_its_id_with_a_pinned_one_that_no_plan_has() {
         var token = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST)).token("quorate-1");
         var restore = new PastRun(
-                SnapshotUses.NONE,
+                RecordedSnapshotUses.NONE,
                 Kind.RESTORE,
                 RESTORED,
                 Lineage.replacedWith(token),

@@ -65,7 +65,7 @@ final class RetentionTest {
 
     private List<Snapshot> held() {
         return catalog()
-                .sound()
+                .undamaged()
                 .filter(one -> one.provenance().held().isPresent())
                 .toList();
     }
@@ -173,7 +173,11 @@ final class RetentionTest {
     }
 
     private long keysOfBest() {
-        return catalog().best().flatMap(Snapshot::keyCount).orElseThrow().keys();
+        return catalog()
+                .bestToRestore()
+                .flatMap(Snapshot::keyCount)
+                .orElseThrow()
+                .keys();
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
@@ -27,7 +27,7 @@ final class FiringAlertsTest {
                 new ClusterName("prod"),
                 new Surroundings(
                         seen -> seen,
-                        _ -> ScheduleState.UNKNOWN,
+                        _ -> SnapshotScheduleState.UNKNOWN,
                         _ -> List.of(),
                         _ -> PlannedEffects.NONE,
                         _ -> Planner.NONE,

@@ -43,7 +43,7 @@ final class KeyMetricsTest {
         var _ = history.noteKeys(seen(Vitals.NONE.sampled(List.of(first))));
         var vitals = Vitals.NONE.sampled(List.of(first, sample(41, 50, deletes)));
         var compacted = new KeyHistory(new KeyCount(41, 50), 41, Optional.empty(), hasNamespaces);
-        return KeyLoss.confirming(
+        return KeyLoss.confirmFall(
                 history.noteKeys(seen(vitals)).orElseThrow(),
                 seen(vitals.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(compacted)))));
     }

@@ -3,7 +3,7 @@ package dev.quorate.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.ScheduleState;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
@@ -81,7 +81,7 @@ final class PacingTest {
         var notebook = new Notebook(new MemoryJournal().store().outbox());
         var around = new Surroundings(
                 seen -> seen,
-                _ -> ScheduleState.UNKNOWN,
+                _ -> SnapshotScheduleState.UNKNOWN,
                 _ -> List.of(),
                 _ -> PlannedEffects.NONE,
                 _ -> Planner.NONE,

@@ -1,11 +1,11 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.settings.FlagKind;
 import dev.quorate.core.settings.GoIntegers;
+import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.core.settings.SettingNames;
 import dev.quorate.core.settings.SettingValues;
 import java.math.BigInteger;
@@ -43,7 +43,7 @@ record FlagFindings(HostUnit unit, Settings settings, LintReport report) {
                                 "etcd " + dropped.since() + " and newer refuse to start with --" + flag
                                         + ", which was removed",
                                 RenamedFlag.of(flag)
-                                        .map(renamed -> renamed.replacement("--"::concat, value))
+                                        .map(renamed -> renamed.describeReplacement("--"::concat, value))
                                         .orElse("remove it"))));
         var ignored = VersionEffect.DISCOVERY_IGNORED;
         if (settings.variables().containsKey("ETCD_DISCOVERY") && ignored.in(version)) {

@@ -38,7 +38,7 @@ record ListenFindings(HostUnit unit, Settings settings, LintReport report) {
 
     private void checkHostNames(String setting) {
         for (var url : settings.listUrls(setting)) {
-            if (!url.host().equals("localhost") && !url.address().isNumeric()) {
+            if (!url.host().equals("localhost") && !url.address().isIpAddress()) {
                 report.fail(
                         "etcd stops at " + url + " in " + settings.written(setting)
                                 + " with `expected IP in URL for binding`",

@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Provenance;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -105,8 +105,9 @@ final class PageContentTest {
             copies.add(new Snapshot(now.minus(Duration.ofDays(days)), days + ".db", 1, "", 20 - days));
         }
         copies.add(new Snapshot(now.minus(Duration.ofDays(9)), "good.db", 1, "", 5)
-                .with(Provenance.OF_A_PLAN.counted(new KeyCount(5, 1200)).heldBecause("most keys were deleted")));
-        var schedule = new ScheduleState(Optional.of(new ScheduleState.OffSite("/mnt", now, copies)), Map.of());
+                .with(Provenance.OF_A_PLAN.withKeyCount(new KeyCount(5, 1200)).heldBecause("most keys were deleted")));
+        var schedule = new SnapshotScheduleState(
+                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", now, copies)), Map.of());
         stage.show(new ClusterView(
                 view.inventory(),
                 false,

@@ -57,7 +57,7 @@ final class OffSiteCopiesTest extends KeeperStories {
 
         restart("new");
         periods(1);
-        assertThat(catalog().sound()).noneMatch(one -> one.fileName().equals(spoiled.fileName()));
+        assertThat(catalog().undamaged()).noneMatch(one -> one.fileName().equals(spoiled.fileName()));
         restart("new");
         periods(13);
 

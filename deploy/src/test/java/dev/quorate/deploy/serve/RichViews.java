@@ -44,7 +44,7 @@ final class RichViews {
         return new Snapshot(at, "/s/" + second, 1, "", 1)
                 .with(Provenance.OF_A_PLAN
                         .copiedTo("/mnt")
-                        .counted(new KeyCount(1, 40))
+                        .withKeyCount(new KeyCount(1, 40))
                         .with(new Proof(proof, at.plusSeconds(5), "")));
     }
 

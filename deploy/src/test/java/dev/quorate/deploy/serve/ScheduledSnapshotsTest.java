@@ -240,7 +240,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         restart("new-store");
         periods(3);
 
-        assertThat(catalog().best().map(Snapshot::fileName)).contains(before);
+        assertThat(catalog().bestToRestore().map(Snapshot::fileName)).contains(before);
         assertThat(obtain(before)).isEqualTo(new SnapshotProvider.Ready(List.of()));
         assertThat(folder.snapshots().getLast().provenance().held()).contains("the number of keys fell from 20 to 1");
         assertThat(room).hasSize(1);

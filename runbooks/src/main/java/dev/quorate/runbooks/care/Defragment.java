@@ -74,7 +74,8 @@ public final class Defragment extends BuiltInRunbook {
         if (health.isFull()) {
             return Optional.of(refusals.no(
                     "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
-                    Remedy.ask("It also needs a compaction, and the alarm must be disarmed.", BotCommand.FREE_SPACE)));
+                    Remedy.ofCommand(
+                            "It also needs a compaction, and the alarm must be disarmed.", BotCommand.FREE_SPACE)));
         }
         if (health.quorum().failureTolerance() < 1) {
             return Optional.of(refusals.no(
@@ -82,7 +83,7 @@ public final class Defragment extends BuiltInRunbook {
                             + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()
                             ? Remedy.unlessDiagnosed("Ask `diagnose` what is wrong, and repair that.")
-                            : Remedy.ask(
+                            : Remedy.ofCommand(
                                     "If clients can bear the pause, free the space anyway. That may also compact.",
                                     BotCommand.FREE_SPACE)));
         }

@@ -109,10 +109,10 @@ final class Freeing {
                 .map(one -> refusals.no(
                         "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
                                 + " It would raise the alarm again.",
-                        Remedy.ask(
+                        Remedy.ofCommand(
                                         "Remove the learner. You can add it again afterwards.",
                                         BotCommand.remove(one.member().address()))
-                                .then("Then free the space.", BotCommand.FREE_SPACE)));
+                                .thenCommand("Then free the space.", BotCommand.FREE_SPACE)));
     }
 
     private Refusal nothingToFree() {
@@ -123,7 +123,7 @@ final class Freeing {
                 "It would free only " + Amounts.bytes(fullest.fileBytes() - left(fullest)) + " of "
                         + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
                         + leftToKubernetes().map(" "::concat).orElse(""),
-                Remedy.ask("See what fills the database.", BotCommand.SPACE));
+                Remedy.ofCommand("See what fills the database.", BotCommand.SPACE));
     }
 
     private Optional<String> leftToKubernetes() {

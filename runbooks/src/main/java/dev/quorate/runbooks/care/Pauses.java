@@ -36,7 +36,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// The defragmentations of one plan, the followers first: whether they may happen, their steps, and what the card says.
+/// The defragmentations of one plan, the followers first: whether they may happen, their steps, and what the card
+/// says.
 ///
 /// - `areSure`: false if a compaction comes first and nobody knows what it leaves. The sizes are upper bounds then.
 record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
@@ -144,11 +145,11 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
 
     private Optional<Refusal> probe(Pause one, Refusals refusals) {
         return one.of()
-                .limitReachedBy(one.time())
+                .findExceededLimit(one.time())
                 .filter(_ -> areSure)
                 .map(limit -> refusals.no(
                         one.of().where() + " would not answer for about " + Amounts.seconds(one.time())
-                                + ", or twice as long on a slow disk. " + limit.words() + ".",
+                                + ", or twice as long on a slow disk. " + limit.describe() + ".",
                         "Work on one member at a time, while all others are healthy. " + byHand(limit, one.of())));
     }
 

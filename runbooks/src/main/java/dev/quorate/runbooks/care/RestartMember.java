@@ -66,7 +66,7 @@ public final class RestartMember extends BuiltInRunbook {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
-                    Remedy.ask("A replacement sets that data aside.", BotCommand.replace(place.address())));
+                    Remedy.ofCommand("A replacement sets that data aside.", BotCommand.replace(place.address())));
         }
         if (now.health().healthy(member)) {
             var restart = new Restart(now, member, place);
@@ -86,7 +86,7 @@ public final class RestartMember extends BuiltInRunbook {
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
-                                Remedy.ask(BotCommand.replace(member.address()))));
+                                Remedy.ofCommand(BotCommand.replace(member.address()))));
     }
 
     private static String title(PlanContext now, Member member) {

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.RenamedFlag;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
@@ -13,6 +12,7 @@ import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
 import dev.quorate.core.detect.StartGate;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.ArrayList;
@@ -175,7 +175,7 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
                             + restart.place().address() + ": " + String.join(", ", names) + "."
                             + names.stream()
                                     .flatMap(name -> RenamedFlag.of(name).stream())
-                                    .map(flag -> " To keep it, " + flag.replacementIn(unit) + ".")
+                                    .map(flag -> " To keep it, " + flag.adviseFor(unit) + ".")
                                     .collect(Collectors.joining()));
         });
     }

@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Corrects a member's peer URL in the member list to the one that its unit advertises and listens on. etcd reads that
-/// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme changes.
+/// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme
+/// changes.
 public final class FixPeerUrl extends BuiltInRunbook {
     public FixPeerUrl() {
         super("fix-peer-url", "fix peer url of X:MEMBER", "put a member's own peer URL into the member list");
@@ -54,7 +55,7 @@ public final class FixPeerUrl extends BuiltInRunbook {
                             ? member.where()
                                     + " is a learner, and some versions of etcd would make it a voter by that change."
                             : member.where() + " has never started, so it has no data to keep.",
-                    Remedy.ask("Remove it, and add its host again afterwards.", BotCommand.remove(member.id())));
+                    Remedy.ofCommand("Remove it, and add its host again afterwards.", BotCommand.remove(member.id())));
         }
         return Whereabouts.of(now.seen(), now.health().id(), member)
                 .map(found -> found.peerUrl()

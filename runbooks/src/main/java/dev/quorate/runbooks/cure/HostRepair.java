@@ -53,7 +53,8 @@ import java.util.stream.Stream;
 
 /// A member's host that is to be repaired so that its etcd starts from the data that it has, with or without a quorum.
 ///
-/// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are enough
+/// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are
+///   enough
 record HostRepair(
         Ask ask,
         ClusterState seen,
@@ -240,7 +241,7 @@ record HostRepair(
                 .findFirst()
                 .map(mount -> refusals.no(
                         "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
-                        Remedy.ask(BotCommand.mountDisk(at()))));
+                        Remedy.ofCommand(BotCommand.mountDisk(at()))));
     }
 
     StartVerdict startVerdict() {

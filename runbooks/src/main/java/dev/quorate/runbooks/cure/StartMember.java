@@ -42,7 +42,7 @@ public final class StartMember extends BuiltInRunbook {
                         .no(
                                 "etcd runs on " + at + " already.",
                                 host.serves()
-                                        ? Remedy.ask("You can restart it.", BotCommand.restart(at))
+                                        ? Remedy.ofCommand("You can restart it.", BotCommand.restart(at))
                                         : Remedy.unlessDiagnosed(
                                                 "Ask " + BotCommand.diagnose(at) + " to see why it does not serve.")));
     }
@@ -64,7 +64,7 @@ public final class StartMember extends BuiltInRunbook {
                                 "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
                                         + ", and etcd runs as "
                                         + host.place().unit().user() + ".",
-                                Remedy.ask(BotCommand.fixOwner(host.at()))));
+                                Remedy.ofCommand(BotCommand.fixOwner(host.at()))));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The plan shared by `add member`, `add members` and `promote proxy`: stop each new host's unit, join it as a learner,
-/// promote it, and remove our files.
+/// The plan shared by `add member`, `add members` and `promote proxy`: stop each new host's unit, join it as a
+/// learner, promote it, and remove our files.
 final class Growth {
     private Growth() {}
 
@@ -37,7 +37,7 @@ final class Growth {
         return JoiningHost.notAProxy(joining.place()).isEmpty()
                 ? refusals.no(
                         host + " is a proxy: its data directory holds `proxy`.",
-                        Remedy.ask(BotCommand.promoteProxy(host)))
+                        Remedy.ofCommand(BotCommand.promoteProxy(host)))
                 : plan.apply(joining);
     }
 

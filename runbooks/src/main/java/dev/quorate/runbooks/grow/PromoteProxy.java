@@ -35,7 +35,7 @@ public final class PromoteProxy extends BuiltInRunbook {
                 joining -> JoiningHost.notAProxy(joining.place())
                         .<Planned>map(why -> refusals.no(
                                 why,
-                                Remedy.ask(
+                                Remedy.ofCommand(
                                         "A host that was never a member is added instead.",
                                         BotCommand.add(address, now.seen()))))
                         .orElseGet(() -> Growth.plan(

@@ -70,24 +70,25 @@ public final class MoveMember extends BuiltInRunbook {
             return old.learner()
                     ? refusals.no(
                             old.where() + " is a learner and has no vote to move.",
-                            Remedy.ask("Remove it.", BotCommand.remove(old.address()))
-                                    .then("Then add the new host.", BotCommand.add(address, now.seen())))
+                            Remedy.ofCommand("Remove it.", BotCommand.remove(old.address()))
+                                    .thenCommand("Then add the new host.", BotCommand.add(address, now.seen())))
                     : refusals.no(
                             old.where() + " is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
                                             : "unknown")
                                     + ".",
-                            Remedy.ask(BotCommand.diagnose(old.address()))
-                                    .or(
+                            Remedy.ofCommand(BotCommand.diagnose(old.address()))
+                                    .orCommand(
                                             "If it is dead for good, give its place to the new host.",
                                             BotCommand.replace(old.address(), address)));
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
-                    Remedy.ask("Add the new host.", BotCommand.add(address, now.seen()))
-                            .then("When that is done, remove the old member.", BotCommand.remove(old.address())));
+                    Remedy.ofCommand("Add the new host.", BotCommand.add(address, now.seen()))
+                            .thenCommand(
+                                    "When that is done, remove the old member.", BotCommand.remove(old.address())));
         }
         var hands = ByHand.of(now.seen(), refusals);
         if (hands.isPresent()) {
@@ -114,7 +115,8 @@ public final class MoveMember extends BuiltInRunbook {
                         "A move is to another host.",
                         Remedy.byHand("To give the member another address on this host, write that into its listen"
                                         + " and advertise URLs.")
-                                .then("Then correct the member list.", BotCommand.fixPeerUrl(member.address()))));
+                                .thenCommand(
+                                        "Then correct the member list.", BotCommand.fixPeerUrl(member.address()))));
     }
 
     private static Plan plan(PlanContext now, Member old, EtcdHost place, Joining joining) {

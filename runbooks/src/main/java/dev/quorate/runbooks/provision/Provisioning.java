@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
@@ -175,7 +175,7 @@ public final class Provisioning {
 
     private List<String> remarks() {
         var usual = new ProvisionRemarks(seen, host, own(), clientPorts(), peerPorts()).list();
-        return Stream.concat(usual.stream(), LogReplay.warningFor(host.address(), seen).stream())
+        return Stream.concat(usual.stream(), RaftLogReplay.warningFor(host.address(), seen).stream())
                 .toList();
     }
 }

@@ -68,7 +68,8 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
                                 role() + ", so only its database can be used. That lacks " + log.words()
                                         + ". The member on " + voter.address()
                                         + " has them, and would keep them.",
-                                Remedy.ask(BotCommand.recover(voter.address()).losing(cluster.unreachedAddresses())))));
+                                Remedy.ofCommand(
+                                        BotCommand.recover(voter.address()).losing(cluster.unreachedAddresses())))));
     }
 
     /// The alarms of a member that answers are not read, so the plan always clears them.

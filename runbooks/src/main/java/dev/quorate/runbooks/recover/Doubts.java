@@ -66,7 +66,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .filter(MemberAgreement::isDisputed)
                 .isPresent()) {
             doubts.add("WARNING: The members' data differed when this snapshot was saved, and no majority had its data."
-                    + catalog.lastAgreed()
+                    + catalog.lastWithMajority()
                             .map(one -> " A majority had that of `" + one.fileName() + "` " + figures(one) + ".")
                             .orElse(""));
         }
@@ -75,10 +75,10 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
 
     private List<String> aboutOthers(SnapshotCatalog catalog) {
         var doubts = new ArrayList<String>();
-        var losses = catalog.lossesBefore(snapshot);
+        var losses = catalog.listLossesBefore(snapshot);
         losses.forEach(one -> doubts.add("WARNING: This snapshot may lack data that `" + one.fileName() + "` has "
                 + figures(one) + ". After that one, " + one.provenance().held().orElseThrow() + "."));
-        catalog.fullerThan(snapshot)
+        catalog.findWithMoreKeys(snapshot)
                 .filter(one -> !losses.contains(one))
                 .ifPresent(one -> doubts.add((one.keyCount()
                                         .orElseThrow()
@@ -88,9 +88,9 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                         + "The older snapshot `" + one.fileName() + "` has more keys " + figures(one) + "."));
         catalog.newerThan(snapshot).stream()
                 .findFirst()
-                .ifPresent(newest -> catalog.flaw(newest)
+                .ifPresent(newest -> catalog.findFlaw(newest)
                         .map(SnapshotCatalog.Flaw::clause)
-                        .or(() -> catalog.betterThan(newest).map(_ -> "it is from after a loss of data"))
+                        .or(() -> catalog.findBeforeLoss(newest).map(_ -> "it is from after a loss of data"))
                         .ifPresent(why -> doubts.add(
                                 (catalog.isOfAnotherCluster(newest) ? "WARNING: " : "") + "The newest snapshot is `"
                                         + newest.fileName() + "` " + figures(newest) + ", but " + why + ".")));
@@ -104,24 +104,24 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                 .keysLost()
                 .filter(lost -> lost.revision() <= copy.extent().revision()
                         && copy.cluster().equals(snapshot.provenance().cluster()))
-                .flatMap(_ -> catalog.sound().findFirst())
-                .flatMap(catalog::betterThan)
+                .flatMap(_ -> catalog.undamaged().findFirst())
+                .flatMap(catalog::findBeforeLoss)
                 .isPresent();
     }
 
     private String figures(Snapshot one) {
-        return "(" + one.ageInWords(seen.at()) + keys(one) + ")";
+        return "(" + one.describeAge(seen.at()) + keys(one) + ")";
     }
 
     static String keys(Snapshot one) {
-        return one.keyCount().map(count -> ", " + count.words()).orElse("");
+        return one.keyCount().map(count -> ", " + count.describe()).orElse("");
     }
 
-    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with a
-    /// flaw, and the last observation of a cluster that still has all of it.
+    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those with
+    /// a flaw, and the last observation of a cluster that still has all of it.
     private ClusterState rivals(SnapshotCatalog catalog, Optional<KeyLoss> loss) {
-        var snapshots = catalog.sound()
-                .filter(one -> catalog.flaw(one).isEmpty()
+        var snapshots = catalog.undamaged()
+                .filter(one -> catalog.findFlaw(one).isEmpty()
                         && loss.filter(lost -> lost.isBefore(one)).isEmpty())
                 .toList();
         var before =

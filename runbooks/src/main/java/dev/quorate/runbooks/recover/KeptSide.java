@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 
 /// What a recovery has to consider if the cluster is split. The plan stops sides that serve, and gives up their data
 /// by people's choice, however far it goes.
-record KeptSide(LostCluster cluster, Split split, Split.Side side) {
+record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
 
     /// Returns empty if the cluster is not split, or the host is on no side.
     static Optional<KeptSide> of(LostCluster cluster, Address host) {
-        return Split.in(cluster.seen())
-                .flatMap(split -> split.sideOf(host).map(side -> new KeptSide(cluster, split, side)));
+        return SplitBrain.detect(cluster.seen())
+                .flatMap(split -> split.findSideOf(host).map(side -> new KeptSide(cluster, split, side)));
     }
 
     /// A member that answers stands for its side. The plan uses the leader, since a follower may lack the last writes.
@@ -51,11 +51,11 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
     }
 
     Optional<Refusal> refusal(Refusals refusals) {
-        if (!split.candidates().contains(side)) {
-            var best = split.candidates().getFirst();
+        if (!split.sidesWorthKeeping().contains(side)) {
+            var best = split.sidesWorthKeeping().getFirst();
             return Optional.of(refusals.no(
-                    "I see no data to keep on " + side.names() + ". The sides are " + describeAll() + ".",
-                    Remedy.ask(new LastResort(seen()).recovery(best.source()))));
+                    "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeAll() + ".",
+                    Remedy.ofCommand(new LastResort(seen()).recovery(best.source()))));
         }
         return split.sides().stream()
                 .flatMap(one -> unstoppable(one, refusals).or(() -> foreign(one, refusals)).stream())
@@ -66,7 +66,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                         .findFirst());
     }
 
-    private Optional<Refusal> unstoppable(Split.Side one, Refusals refusals) {
+    private Optional<Refusal> unstoppable(SplitBrain.Side one, Refusals refusals) {
         return one.answers().stream()
                 .filter(view -> on(view.endpoint().address())
                         .filter(found -> found.log()
@@ -83,7 +83,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
     }
 
     /// A wrong endpoint looks like a side too, and its cluster must not lose a member.
-    private Optional<Refusal> foreign(Split.Side one, Refusals refusals) {
+    private Optional<Refusal> foreign(SplitBrain.Side one, Refusals refusals) {
         var voters = one.members().stream().filter(Member::voter).toList();
         var unseen = voters.stream()
                 .filter(member -> seen().answeringAs(member.id()).isEmpty()
@@ -92,7 +92,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                 .toList();
         return !unseen.isEmpty() && 2 * unseen.size() >= voters.size()
                 ? Optional.of(refusals.no(
-                        one.names() + " has a quorum with " + String.join(" and ", unseen)
+                        one.joinHosts() + " has a quorum with " + String.join(" and ", unseen)
                                 + ", which my configuration does not name.",
                         Remedy.beforeAskingAgain(
                                 "If that is another cluster, correct `endpoints`. Otherwise add those hosts.")))
@@ -123,7 +123,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                 "Verify that " + at + " has all data of its side",
                 new RecoveryCheck.FurthestOfSide(
                         at,
-                        split.sides().stream().map(Split.Side::hosts).toList(),
+                        split.sides().stream().map(SplitBrain.Side::hosts).toList(),
                         seen().lineage().current()),
                 120));
         toBackUp().forEach(place -> steps.add(HostSteps.copy(place, Stamp.suffix(seen()) + "-copy", Risk.DISASTER)));
@@ -137,7 +137,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
                                 .isPresent()
                         && !other.isEmpty())
                 .forEach(other -> remarks.add(
-                        "WARNING: The data on " + other.names() + " goes further than the data that you keep."));
+                        "WARNING: The data on " + other.joinHosts() + " goes further than the data that you keep."));
         remarks.add("Each side is backed up in its own data directory, and nothing is deleted.");
         return remarks;
     }
@@ -146,7 +146,7 @@ record KeptSide(LostCluster cluster, Split split, Split.Side side) {
         return split.sides().stream().map(one -> one.describe(seen())).collect(Collectors.joining("; "));
     }
 
-    private Stream<Split.Side> others() {
+    private Stream<SplitBrain.Side> others() {
         return split.sides().stream().filter(other -> !other.equals(side));
     }
 

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogReplay;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.detect.Obstacles;
@@ -82,7 +82,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         joined.forEach(one -> seats.add(new Bootstrap.Seat(one.place().address().value(), List.of(one.peerUrl()))));
         var bootstrap = new Bootstrap(seats, place.unit().memberName(), List.of(cluster.peerUrl(place)));
         var sendsLog = !isOld() && !LoneMember.needsSnapshot(cluster, chosen);
-        var replay = sendsLog ? LogReplay.from(at(), cluster.seen()) : LogReplay.NONE;
+        var replay = sendsLog ? RaftLogReplay.estimateFromSource(at(), cluster.seen()) : RaftLogReplay.NONE;
         var lifted = LiftedQuota.ifNeeded(cluster.seen(), place, chosen.place().version(), replay);
         return Overrides.joining(refusals, place, bootstrap, lifted, Stamp.of(cluster.seen()));
     }
@@ -220,8 +220,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .toList();
     }
 
-    /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or it
-    /// tells those without data that their ids are taken. If it were stopped first, they could form a majority.
+    /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or
+    /// it tells those without data that their ids are taken. If it were stopped first, they could form a majority.
     /// A crash loop counts, because it answers between its exits.
     private boolean blocksTheOthers() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum

@@ -15,7 +15,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.plan.Ask;
@@ -107,8 +107,8 @@ public record LostCluster(ClusterState seen) {
                 .toList();
     }
 
-    /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an id
-    /// that gives way to another are left out. In a split, people decide that.
+    /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an
+    /// id that gives way to another are left out. In a split, people decide that.
     List<Survivor> survivors() {
         var all = holders();
         return isSplit()
@@ -127,7 +127,7 @@ public record LostCluster(ClusterState seen) {
     }
 
     boolean isSplit() {
-        return Split.in(seen).isPresent();
+        return SplitBrain.detect(seen).isPresent();
     }
 
     boolean hasOutdatedPeerUrls() {

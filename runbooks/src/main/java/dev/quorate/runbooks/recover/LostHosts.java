@@ -45,7 +45,7 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
                                                 ? "Make it reachable and ask again, because it may have newer data."
                                                 : "Make them reachable and ask again, because they may have newer"
                                                         + " data.")
-                                .or(
+                                .orCommand(
                                         isOne
                                                 ? "If it is off and stays off, restore without it."
                                                 : "If they are off and stay off, restore without them.",

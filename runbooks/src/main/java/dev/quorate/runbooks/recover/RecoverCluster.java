@@ -126,14 +126,14 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    Remedy.ask(new LastResort(cluster.seen()).recovery(best.address())));
+                    Remedy.ofCommand(new LastResort(cluster.seen()).recovery(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.no(
                     named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
                             ? withoutSurvivors(cluster)
-                            : Remedy.ask(
+                            : Remedy.ofCommand(
                                     cluster.describeSurvivors(Survivor::holds),
                                     new LastResort(cluster.seen())
                                             .recovery(survivors.getFirst().address())));
@@ -191,7 +191,7 @@ public final class RecoverCluster extends BuiltInRunbook {
 
     private static Remedy withoutSurvivors(LostCluster cluster) {
         return cluster.unreached().isEmpty()
-                ? Remedy.ask(
+                ? Remedy.ofCommand(
                         "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost.",
                         BotCommand.RESTORE_LATEST)
                 : Remedy.byHand(
@@ -223,8 +223,8 @@ public final class RecoverCluster extends BuiltInRunbook {
                                         + chosen.address() + ": " + more.amount() + ", against "
                                         + chosen.amount()
                                         + ".",
-                                Remedy.ask(new LastResort(start.cluster().seen()).recovery(more.address()))
-                                        .then("If its data turns out to be unusable, rename its `member`"
+                                Remedy.ofCommand(new LastResort(start.cluster().seen()).recovery(more.address()))
+                                        .thenByHand("If its data turns out to be unusable, rename its `member`"
                                                 + " directory, keep it, and ask again.")))
                 .orElseGet(start::plan);
     }

@@ -114,7 +114,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
 
         var remarks = new Remarks.Builder();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
-                + snapshot.ageInWords(cluster.seen().at()) + ", revision " + snapshot.revision() + Doubts.keys(snapshot)
+                + snapshot.describeAge(cluster.seen().at()) + ", revision " + snapshot.revision()
+                + Doubts.keys(snapshot)
                 + ".");
         remarks.addAll(new RestoredLogin(snapshot).remarks());
         serving().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));

@@ -86,12 +86,12 @@ public final class RestoreCluster extends BuiltInRunbook {
     private static Optional<Snapshot> snapshot(ClusterState seen, String word) {
         return word.equalsIgnoreCase("latest")
                 ? seen.snapshot()
-                : seen.catalog().named(word);
+                : seen.catalog().findByName(word);
     }
 
     private static Planned unknown(ClusterState seen, String word, Refusals refusals) {
         var known = seen.catalog()
-                .sound()
+                .undamaged()
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();

@@ -54,7 +54,7 @@ record RestoredLogin(Snapshot snapshot) {
             case SnapshotLogin.Unknown _, SnapshotLogin.NotNeeded _, SnapshotLogin.Works _ -> Optional.empty();
             case SnapshotLogin.Unchecked _ ->
                 Optional.of("This restore may lock me out: checking my password against the snapshot takes too long");
-            case SnapshotLogin.Fails fails -> Optional.of("This restore locks me out: " + fails.clause());
+            case SnapshotLogin.Fails fails -> Optional.of("This restore locks me out: " + fails.describeCause());
         };
     }
 

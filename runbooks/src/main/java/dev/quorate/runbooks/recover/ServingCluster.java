@@ -42,7 +42,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                 .map(host -> refusals.no(
                         "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
                                 + ".",
-                        copies.saving(host).withCaution("Keep etcd stopped there.")));
+                        copies.rescueRemedy(host).withCaution("Keep etcd stopped there.")));
     }
 
     Optional<Refusal> refusal(Refusals refusals) {

@@ -11,7 +11,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -81,7 +81,8 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
     /// Whether a member list that is not behind its data lacks it. Its id never starts again. The list of a quorum is
     /// of another history here, and so is that of another side of a split. Then its own counts.
     boolean wasRemoved(ClusterState seen) {
-        return (seen.health() instanceof ClusterHealth.Clear || Split.in(seen).isPresent())
+        return (seen.health() instanceof ClusterHealth.Clear
+                        || SplitBrain.detect(seen).isPresent())
                 ? database()
                         .map(DatabaseEnd::members)
                         .filter(own -> !own.isEmpty()

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.renew;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.CertificateReview;
+import dev.quorate.core.cluster.CertificateValidator;
 import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostCertificates;
@@ -56,7 +56,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 .or(() -> members.seats().stream()
                         .filter(one -> logged.equals(Optional.of(one.id())))
                         .findFirst());
-        var found = seen.exam().certificates().on(view.address());
+        var found = seen.exam().certificates().findOnHost(view.address());
         return EtcdHost.of(view)
                 .flatMap(place -> seat.flatMap(own -> found.map(files -> new MemberHost(seen, place, own, files))));
     }
@@ -89,7 +89,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     boolean isDue() {
-        return found.firstEnd(KeyPair::current)
+        return found.earliestExpiry(KeyPair::current)
                 .filter(end -> end.isBefore(seen.at().plus(ClusterCertificates.DUE)))
                 .isPresent();
     }
@@ -99,7 +99,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
             return Source.STAGED;
         }
         // systemd copies such files for each start, and nobody can write there.
-        if (found.files().stream().anyMatch(path -> path.startsWith("/run/credentials/"))) {
+        if (found.listFiles().stream().anyMatch(path -> path.startsWith("/run/credentials/"))) {
             return Source.NONE;
         }
         if (isRenewedAlready()) {
@@ -119,9 +119,9 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     private boolean isRenewedAlready() {
         var soon = seen.at().plus(ClusterCertificates.DUE);
         var late = seen.at().plus(KUBEADM_VALIDITY).minus(ClusterCertificates.DUE);
-        return found.firstEnd(KeyPair::current).filter(late::isBefore).isPresent()
+        return found.earliestExpiry(KeyPair::current).filter(late::isBefore).isPresent()
                 && seen.exam().certificates().hosts().values().stream()
-                        .flatMap(other -> other.firstEnd(KeyPair::current).stream())
+                        .flatMap(other -> other.earliestExpiry(KeyPair::current).stream())
                         .anyMatch(soon::isAfter);
     }
 
@@ -135,7 +135,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     private boolean hasExpiredFile() {
-        return found.firstEnd(KeyPair::current).filter(seen.at()::isAfter).isPresent();
+        return found.earliestExpiry(KeyPair::current).filter(seen.at()::isAfter).isPresent();
     }
 
     /// etcd reads its files at each handshake since 3.2.19 and 3.3.4. A port that shows another certificate than its
@@ -183,14 +183,14 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     }
 
     /// Returns what is known to be wrong before anything runs.
-    Optional<CertificateReview.Fault> fault() {
-        var review = new CertificateReview(seen, at(), found);
+    Optional<CertificateValidator.Fault> fault() {
+        var review = new CertificateValidator(seen, at(), found);
         return switch (source()) {
-            case STAGED -> review.ofStaged();
+            case STAGED -> review.checkStaged();
             case COMMAND -> Optional.empty();
             case KUBEADM ->
-                Optional.ofNullable(found.authorities().get(Use.CLIENT)).flatMap(review::ofSigner);
-            case NONE -> staysDue() ? Optional.empty() : review.ofReplaced();
+                Optional.ofNullable(found.authorities().get(Use.CLIENT)).flatMap(review::checkSigner);
+            case NONE -> staysDue() ? Optional.empty() : review.checkReplaced();
         };
     }
 
@@ -198,7 +198,8 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     /// the member back.
     List<Step> steps(Ask ask, boolean rejoins) {
         var suffix = Stamp.suffix(seen);
-        var fit = new CertificateCheck.NewFilesFit(at(), found.hasStaged() ? found.fingerprint(KeyPair::next) : "");
+        var fit = new CertificateCheck.NewFilesFit(
+                at(), found.hasStaged() ? found.fingerprint(KeyPair::stagedOrCurrent) : "");
         var checkAndInstall = Stream.of(
                 VerifySteps.that(ask, "Check the new certificates on " + at(), fit, CHECK_SECONDS),
                 install(fit, rejoins));
@@ -210,10 +211,10 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                                 "Run the renewal command on " + at(),
                                 new Action.RenewWithCommand(
                                         at(),
-                                        found.files(),
+                                        found.listFiles(),
                                         suffix,
                                         seen.exam().certificates().command().orElseThrow(),
-                                        new TlsFiles(place.unit()).variables()))),
+                                        new TlsFiles(place.unit()).pathsByVariable()))),
                         checkAndInstall);
             case KUBEADM ->
                 Stream.concat(
@@ -246,7 +247,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 new CertificateCheck.NewFiles(at(), true),
                 new Undo.By(
                         "remove the new certificates on " + at() + ", which etcd does not use",
-                        List.of(new Action.DiscardCertificates(at(), found.files(), action.suffix())),
+                        List.of(new Action.DiscardCertificates(at(), found.listFiles(), action.suffix())),
                         new CertificateCheck.NewFiles(at(), false)),
                 RENEW_SECONDS);
     }
@@ -261,11 +262,14 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
                 at().value(),
                 fit,
                 new Action.InstallCertificates(
-                        at(), found.files(), suffix, Optional.of(seat.peerUrl()).filter(_ -> rejoins)),
+                        at(),
+                        found.listFiles(),
+                        suffix,
+                        Optional.of(seat.peerUrl()).filter(_ -> rejoins)),
                 new CertificateCheck.NewInPlace(at(), old),
                 new Undo.By(
                         "put the old certificates back on " + at(),
-                        List.of(new Action.RestoreCertificates(at(), found.files(), suffix)),
+                        List.of(new Action.RestoreCertificates(at(), found.listFiles(), suffix)),
                         new CertificateCheck.OldInPlace(at(), old)),
                 CHECK_SECONDS);
         return hasExpired() ? step.forGood() : step;
@@ -274,7 +278,7 @@ record MemberHost(ClusterState seen, EtcdHost place, Arithmetic.Seat seat, HostC
     /// Returns the ports whose certificate a new connection has shown.
     List<Use> shownPorts() {
         return Stream.of(Use.SERVER, Use.PEER)
-                .filter(use -> found.pair(use).isPresent()
+                .filter(use -> found.findPair(use).isPresent()
                         && found.connections().shown().containsKey(use))
                 .toList();
     }

@@ -2,7 +2,7 @@ package dev.quorate.runbooks.renew;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
-import dev.quorate.core.cluster.CertificateReview;
+import dev.quorate.core.cluster.CertificateValidator;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -98,9 +98,9 @@ public final class RenewCertificates extends BuiltInRunbook {
                         "Replace their certificates by hand. etcd needs no restart."));
     }
 
-    private static Refusal unfit(CertificateReview.Fault fault, Refusals refusals) {
+    private static Refusal unfit(CertificateValidator.Fault fault, Refusals refusals) {
         var why = fault.why().replaceFirst("^on ", "On ") + ".";
-        return fault.kind() == CertificateReview.Fault.Kind.AUTHORITY
+        return fault.kind() == CertificateValidator.Fault.Kind.AUTHORITY
                 ? refusals.no(
                         why + " " + CertificateCheck.NO_NEW_AUTHORITY + ".",
                         Remedy.beforeAskingAgain("Put the cluster's present authority back on that host, or have it"

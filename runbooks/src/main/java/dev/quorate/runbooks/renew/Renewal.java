@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The order of a renewal. First each host gets its files, one after the other. Then come the starts, where they are
-/// needed. A member that is down can only be verified at the end, because etcd serves no client before it has a quorum.
+/// needed. A member that is down can only be verified at the end, because etcd serves no client before it has a
+/// quorum.
 ///
 /// - `members`: those count as healthy that the bot or their own host finds so
 record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members, List<MemberHost> hosts) {
@@ -115,7 +116,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
     }
 
     boolean isBotShutOut() {
-        return seen.exam().certificates().own().endsBefore(seen.at());
+        return seen.exam().certificates().own().expiresBefore(seen.at());
     }
 
     /// Whether neither the bot nor any host can ask etcd.
@@ -133,7 +134,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
             if (rejoinsByItself(host) || starts.includes(host)) {
                 var ports = Stream.of(Use.SERVER, Use.PEER)
                         .filter(use -> use == Use.SERVER
-                                ? quorum.holds() && host.found().pair(use).isPresent()
+                                ? quorum.holds() && host.found().findPair(use).isPresent()
                                 : host.shownPorts().contains(use))
                         .toList();
                 served(host, ports, REJOIN_SECONDS).ifPresent(steps::add);

@@ -135,8 +135,8 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
         var old = "On " + HOSTS + ", the old certificates " + oldEnd(host) + ". ";
         return switch (host.source()) {
             case STAGED ->
-                Optional.of(
-                        old + "The new ones, which you have put beside them, end on " + end(host, KeyPair::next) + ".");
+                Optional.of(old + "The new ones, which you have put beside them, end on "
+                        + end(host, KeyPair::stagedOrCurrent) + ".");
             case COMMAND ->
                 Optional.of(old + "The command decides when the new ones end. I only take ones that" + " last longer.");
             case KUBEADM ->
@@ -157,14 +157,14 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
 
     private String oldEnd(MemberHost host) {
         var isOver = host.found()
-                .firstEnd(KeyPair::current)
+                .earliestExpiry(KeyPair::current)
                 .filter(seen().at()::isAfter)
                 .isPresent();
         return (isOver ? "expired on " : "end on ") + end(host, KeyPair::current);
     }
 
-    private static String end(MemberHost host, Function<KeyPair, HostCertificates.Content> which) {
-        return host.found().firstEnd(which).map(Utc::date).orElse("an unknown day");
+    private static String end(MemberHost host, Function<KeyPair, HostCertificates.CertificateFile> which) {
+        return host.found().earliestExpiry(which).map(Utc::date).orElse("an unknown day");
     }
 
     private Optional<String> oldFiles(MemberHost host) {
@@ -194,8 +194,8 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                     "etcd on " + HOSTS + " is down, so I cannot verify that it serves the new certificates.");
         }
         var isUnseen = Stream.of(Use.SERVER, Use.PEER)
-                .anyMatch(use ->
-                        host.found().pair(use).isPresent() && !host.shownPorts().contains(use));
+                .anyMatch(use -> host.found().findPair(use).isPresent()
+                        && !host.shownPorts().contains(use));
         return Optional.of("etcd on " + HOSTS + " needs no restart."
                 + (isUnseen
                         ? " I cannot verify what each of its ports serves: one is closed to"
@@ -235,10 +235,10 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
 
     private Optional<String> ofAuthority(MemberHost host) {
         var signed = host.found().pairs().stream()
-                .flatMap(pair -> pair.next().chain().stream())
+                .flatMap(pair -> pair.stagedOrCurrent().chain().stream())
                 .toList();
         var relied = host.found()
-                .firstEnd(KeyPair::next)
+                .earliestExpiry(KeyPair::stagedOrCurrent)
                 .filter(_ -> host.found().hasStaged())
                 .orElseGet(() -> seen().at().plus(MemberHost.KUBEADM_VALIDITY));
         return host.found().authorities().values().stream()
@@ -254,7 +254,7 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
     private List<String> ownCertificate() {
         var all = seen().exam().certificates();
         return all.own().identity().stream()
-                .filter(_ -> all.own().endsBefore(seen().at().plus(ClusterCertificates.DUE)))
+                .filter(_ -> all.own().expiresBefore(seen().at().plus(ClusterCertificates.DUE)))
                 .filter(own -> renewal.hosts().stream()
                         .filter(MemberHost::getsNewFiles)
                         .flatMap(host -> host.found().pairs().stream())

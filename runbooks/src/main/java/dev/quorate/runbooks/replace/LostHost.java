@@ -37,8 +37,8 @@ final class LostHost {
                                         .flatMap(host -> host.unit().stream())
                                         .anyMatch(HostView.UnitFacts::isPod)
                                 ? Remedy.byHand("If the manifest was only moved, put it back.")
-                                        .or("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
-                                        .then("Then run `kubeadm join --control-plane` there.")
+                                        .orCommand("After `kubeadm reset`, remove the member.", BotCommand.remove(at))
+                                        .thenByHand("Then run `kubeadm join --control-plane` there.")
                                 : elsewhere(
                                         now,
                                         at,
@@ -52,9 +52,9 @@ final class LostHost {
         return Spares.in(now.seen()).stream()
                 .findFirst()
                 .map(spare -> Remedy.byHand(repair)
-                        .or(ifLost + ", give its place to " + spare + ".", BotCommand.replace(at, spare)))
+                        .orCommand(ifLost + ", give its place to " + spare + ".", BotCommand.replace(at, spare)))
                 .orElse(Remedy.byHand(repair + " " + ifLost + ", put a new host into my configuration, and ask again."))
-                .or(
+                .orCommand(
                         "Without a new host, remove the lost member now, and use `add member` later.",
                         BotCommand.remove(at));
     }

@@ -75,8 +75,8 @@ final class MemberGuards {
                 ? no(
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
-                        Remedy.ask("If it answers, promote it.", BotCommand.promote(failed.address()))
-                                .or("If nobody needs it, remove it.", BotCommand.remove(failed.address())))
+                        Remedy.ofCommand("If it answers, promote it.", BotCommand.promote(failed.address()))
+                                .orCommand("If nobody needs it, remove it.", BotCommand.remove(failed.address())))
                 : Optional.empty();
     }
 
@@ -110,10 +110,12 @@ final class MemberGuards {
                                 other.started()
                                         ? "Bring " + other.where() + " back first."
                                         : "Start etcd on " + other.where() + " first.")
-                        .or(
+                        .orCommand(
                                 "If both are lost, replace them in one plan.",
                                 BotCommand.replace(List.of(failed.address(), other.address()), List.of()))
-                        .or("To go on without " + other.where() + ", remove it.", BotCommand.remove(other.address())));
+                        .orCommand(
+                                "To go on without " + other.where() + ", remove it.",
+                                BotCommand.remove(other.address())));
     }
 
     private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
@@ -125,7 +127,7 @@ final class MemberGuards {
                         failed,
                         other.where() + " also holds different data from the majority.",
                         Remedy.byHand("Stop etcd on " + other.where() + ".")
-                                .then("Then remove it.", BotCommand.remove(other.address()))
+                                .thenCommand("Then remove it.", BotCommand.remove(other.address()))
                                 .thenAskAgain()));
     }
 
@@ -140,7 +142,7 @@ final class MemberGuards {
                 .flatMap(objection -> no(
                         failed,
                         "A new member could not join in its place. " + objection.why(),
-                        Remedy.ask(
+                        Remedy.ofCommand(
                                 "Remove it instead. Once that obstacle is gone, `add member` brings the host"
                                         + " back.",
                                 BotCommand.remove(failed.address())))));

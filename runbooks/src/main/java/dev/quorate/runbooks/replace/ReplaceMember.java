@@ -114,7 +114,7 @@ public final class ReplaceMember extends BuiltInRunbook {
         return refusals.no(
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
-                Remedy.ask(
+                Remedy.ofCommand(
                         "Remove the entry, and use `add member` for " + member.where() + " afterwards.",
                         BotCommand.remove(member.id())));
     }

@@ -96,15 +96,15 @@ public final class ReplaceMembers extends BuiltInRunbook {
     private static Optional<Refusal> notDead(PlanContext now, Refusals refusals, Member member) {
         var at = member.address();
         if (member.learner()) {
-            return Optional.of(
-                    refusals.no(at + " is a learner and has no vote to replace.", Remedy.ask(BotCommand.remove(at))));
+            return Optional.of(refusals.no(
+                    at + " is a learner and has no vote to replace.", Remedy.ofCommand(BotCommand.remove(at))));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
             return Optional.of(refusals.no(
                     at + " answers, and this plan is for dead members.",
                     hosts.size() == 1 && now.health().healthy(member)
-                            ? Remedy.ask(
+                            ? Remedy.ofCommand(
                                     "A move adds the new host first.",
                                     BotCommand.move(at, now.hostNamed(hosts.getFirst())))
                             : Remedy.diagnose(at)));
@@ -153,11 +153,11 @@ public final class ReplaceMembers extends BuiltInRunbook {
     private static Refusal withoutLogin(Refusals refusals, List<Member> dead) {
         var remedy = Remedy.of(List.of());
         for (var member : dead) {
-            remedy = remedy.then("Remove " + member.where() + ".", BotCommand.remove(member.address()));
+            remedy = remedy.thenCommand("Remove " + member.where() + ".", BotCommand.remove(member.address()));
         }
         return refusals.no(
                 "I have no SSH login for this cluster, so I cannot start a new member.",
-                remedy.then("Then `add member` prints the commands for a new host."));
+                remedy.thenByHand("Then `add member` prints the commands for a new host."));
     }
 
     private static Optional<Refusal> unconfigured(PlanContext now, Refusals refusals, Address host) {

@@ -7,12 +7,12 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.Split;
+import dev.quorate.core.cluster.SplitBrain;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
@@ -91,17 +91,17 @@ public final class ByHand {
         ask("promote member " + url.host());
         return commands("kubeadm's startup probe kills a learner after 250 s; for a large database raise its"
                 + " failureThreshold first."
-                + LogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
+                + RaftLogReplay.warningFor(url.address(), seen).map(" "::concat).orElse(""));
     }
 
     public Refusal move(Member old, Address to) {
         return refusals.no(
                 WHY,
-                Remedy.ask(
+                Remedy.ofCommand(
                                 "It takes two steps, and for each I print the commands to type. First add the new"
                                         + " host.",
                                 BotCommand.add(to.value(), to))
-                        .then("Then remove the old member.", BotCommand.remove(old.address())));
+                        .thenCommand("Then remove the old member.", BotCommand.remove(old.address())));
     }
 
     public Refusal remove(PlanContext now, Member member) {
@@ -135,14 +135,16 @@ public final class ByHand {
             return refusals.no("There is no member at " + word + ".", "Name one of " + hosts(seats) + ".");
         }
         var from = named.get().host();
-        return behind(named.get()).filter(_ -> Split.in(seen).isEmpty()).orElseGet(() -> {
-            recover(from, seats);
-            return commands(
-                    "Writes that never reached " + from
-                            + " will be lost. By hand, the last writes before the failure can be lost too; with an SSH"
-                            + " login I would keep them. ",
-                    "");
-        });
+        return behind(named.get())
+                .filter(_ -> SplitBrain.detect(seen).isEmpty())
+                .orElseGet(() -> {
+                    recover(from, seats);
+                    return commands(
+                            "Writes that never reached " + from
+                                    + " will be lost. By hand, the last writes before the failure can be lost too;"
+                                    + " with an SSH login I would keep them. ",
+                            "");
+                });
     }
 
     private Optional<Refusal> behind(Seat from) {
@@ -158,12 +160,13 @@ public final class ByHand {
                                 best.endpoint().host() + " is at "
                                         + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
                                         + ".",
-                                Remedy.ask(BotCommand.recover(best.endpoint().address())))));
+                                Remedy.ofCommand(
+                                        BotCommand.recover(best.endpoint().address())))));
     }
 
     /// In a split, people have chosen the side, and the others' revisions do not matter.
     private void stopAll(Address from, List<Seat> seats) {
-        if (Split.in(seen).isPresent()) {
+        if (SplitBrain.detect(seen).isPresent()) {
             seats.stream()
                     .filter(seat -> !seat.host().equals(from))
                     .forEach(seat -> on(seat.host(), HandCommands.aside(Stamp.suffix(seen))));

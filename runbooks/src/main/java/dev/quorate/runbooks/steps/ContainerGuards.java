@@ -56,8 +56,8 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                 .or(() -> refusals.because(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),
                         "I cannot find etcd's data in any folder of the host " + place.address() + ".",
-                        Remedy.ask("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
-                                .then("Then mount a folder at "
+                        Remedy.ofCommand("Save a snapshot first.", BotCommand.SAVE_SNAPSHOT)
+                                .thenByHand("Then mount a folder at "
                                         + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member.")
                                 .withCaution("Do not stop that container: its data may be deleted with it.")));
     }

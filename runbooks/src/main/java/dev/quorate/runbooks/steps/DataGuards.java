@@ -38,8 +38,8 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return refusals.because(
                 Copies.isUnique(copies.standing(host)),
                 host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                copies.saving(host)
-                        .then("To give that data up instead, move " + directory(host)
+                copies.rescueRemedy(host)
+                        .thenByHand("To give that data up instead, move " + directory(host)
                                 + "/member away yourself and ask again.")
                         .withCaution("Do not start etcd there" + stopping(host) + "."));
     }
@@ -127,7 +127,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return copies.unique().stream()
                 .filter(host -> !survivor.equals(Optional.of(host)))
                 .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and see " + copies.remedy(host) + ".")
+                        + ". Keep etcd stopped there, and see " + copies.rescueCommand(host) + ".")
                 .toList();
     }
 

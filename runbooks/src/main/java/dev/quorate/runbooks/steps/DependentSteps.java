@@ -35,7 +35,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
         }
 
         List<String> affected(Predicate<Unit> which) {
-            return dependents.names(unit -> lastStop > 0 && unit.needsRestoring() && which.test(unit));
+            return dependents.listNames(unit -> lastStop > 0 && unit.needsRestoring() && which.test(unit));
         }
 
         List<String> restored(Predicate<Unit> which) {
@@ -56,7 +56,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                         .sorted()
                         .map(at -> new Host(
                                 at,
-                                DependentUnits.on(at, seen),
+                                DependentUnits.findOnHost(at, seen),
                                 last(plan, at, Effects::stops),
                                 last(plan, at, Effects::runsUnit)))
                         .toList());
@@ -125,7 +125,8 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                 units -> "That repeats the commands of " + units + "."));
         sentences.addAll(about(
                 host -> host.dependents()
-                        .names(unit -> host.lastStop() > 0 && unit.bound() && unit.isUp() && !unit.needsRestoring()),
+                        .listNames(
+                                unit -> host.lastStop() > 0 && unit.bound() && unit.isUp() && !unit.needsRestoring()),
                 units -> "The present run of " + units + " will stop with etcd, and not be repeated."));
         sentences.addAll(about(
                 host -> host.restored(unit -> !unit.bound()),
@@ -135,7 +136,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                 .forEach(host -> sentences.add("I could not read all units that depend on etcd on " + host.at()
                         + ", so others may stop and stay stopped."));
         sentences.addAll(about(
-                host -> plan.onlyClears() ? host.dependents().startingEtcd() : List.of(),
+                host -> plan.onlyClears() ? host.dependents().listEtcdStarters() : List.of(),
                 units -> "Without a mask, any restart of " + units + " starts etcd there, even if that is not safe."));
         return sentences.isEmpty()
                 ? List.of()
@@ -145,13 +146,13 @@ record DependentSteps(Plan plan, List<Host> hosts) {
     /// Nothing tells a unit that a person has stopped from one that a crash or an earlier run took down.
     private List<Remark> afterwards() {
         var remarks = new ArrayList<>(about(
-                host -> host.endsWithoutEtcd() ? host.dependents().startingEtcd() : List.of(),
+                host -> host.endsWithoutEtcd() ? host.dependents().listEtcdStarters() : List.of(),
                 units -> "Remove the dependency on etcd from " + units
                         + ", unless etcd is to rejoin there. etcd stays masked, so a unit that requires it"
                         + " cannot restart. After a reboot, such a unit starts etcd without data."));
         remarks.addAll(about(
                 host -> host.dependents()
-                        .names(unit -> host.lastStart() > host.lastStop()
+                        .listNames(unit -> host.lastStart() > host.lastStop()
                                 && unit.kind() == Kind.DAEMON
                                 && !unit.isUp()
                                 && (unit.enabled() || unit.state() == State.FAILED)),

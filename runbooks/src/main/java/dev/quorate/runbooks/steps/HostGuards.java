@@ -304,7 +304,7 @@ public final class HostGuards {
         var first = unfit.removeFirst();
         var remedy = Remedy.beforeAskingAgain("Install " + running + " there.");
         for (var other : unfit) {
-            remedy = remedy.then("Also install " + running + " on " + other.address() + ".");
+            remedy = remedy.thenByHand("Also install " + running + " on " + other.address() + ".");
         }
         var why = "etcd " + first.host().facts().etcdVersion().orElseThrow() + " is installed on " + first.address()
                 + ", but the cluster runs " + running + ". A repair must not mix minor versions.";

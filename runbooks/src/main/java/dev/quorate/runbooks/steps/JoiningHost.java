@@ -34,8 +34,10 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
                                 ? Remedy.byHand("Choose a host that is not a member.")
-                                        .or("If the member there has failed, replace it.", BotCommand.replace(address))
-                                : Remedy.ask("Remove that entry first.", BotCommand.remove(member.id()))
+                                        .orCommand(
+                                                "If the member there has failed, replace it.",
+                                                BotCommand.replace(address))
+                                : Remedy.ofCommand("Remove that entry first.", BotCommand.remove(member.id()))
                                         .thenAskAgain()));
     }
 
@@ -61,7 +63,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                     "A voter is in trouble: " + String.join(", ", sick) + ". Only "
                             + now.health().quorum().tally() + ", and I add a member only when all are.",
                     Remedy.byHand("Bring " + sick.getFirst() + " back first.")
-                            .or(
+                            .orCommand(
                                     "If its host is gone for good, give its place to " + address + ".",
                                     BotCommand.replace(new Address(sick.getFirst()), address))));
         }

@@ -105,21 +105,21 @@ public record Learners(PlanContext now, Refusals refusals) {
     private Remedy remedy(Member learner) {
         var removal = BotCommand.remove(learner.id());
         if (!learner.started()) {
-            return Remedy.ask(
+            return Remedy.ofCommand(
                             "If somebody is adding it right now, let them start etcd there. If nobody is, remove it.",
                             removal)
                     .thenAskAgain();
         }
         if (!now.health().healthy(learner)) {
             return Remedy.byHand("Bring it back: " + BotCommand.diagnose(learner.address()) + " says why it is down.")
-                    .or("If nobody needs that learner, remove it.", removal);
+                    .orCommand("If nobody needs that learner, remove it.", removal);
         }
         var promotion = BotCommand.promote(learner.address());
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
-                ? Remedy.ask("Its promotion makes " + healthy + " healthy voters at once.", promotion)
+                ? Remedy.ofCommand("Its promotion makes " + healthy + " healthy voters at once.", promotion)
                         .thenAskAgain()
                 : Remedy.byHand("Wait a little. A learner does not affect the quorum.")
-                        .then("Then promote it.", promotion);
+                        .thenCommand("Then promote it.", promotion);
     }
 }

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.DiskSpace;
@@ -23,15 +23,16 @@ import java.util.TreeMap;
 ///
 /// - `version`: the etcd that will start there
 /// - `quota`: the one that its own settings give it
-public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, long quota) {
+public record LiftedQuota(EtcdHost place, Version version, RaftLogReplay replay, long quota) {
     private static final String THRESHOLD = "ETCD_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
     private static final String OLD_THRESHOLD = "ETCD_EXPERIMENTAL_BOOTSTRAP_DEFRAG_THRESHOLD_MEGABYTES";
 
     /// Returns nothing where the replay cannot come near the quota. `running` is what the members run.
-    public static Optional<LiftedQuota> ifNeeded(ClusterState seen, EtcdHost place, Version running, LogReplay replay) {
-        var quota = MemberQuota.on(place.address(), seen, Set.of()).bytes();
+    public static Optional<LiftedQuota> ifNeeded(
+            ClusterState seen, EtcdHost place, Version running, RaftLogReplay replay) {
+        var quota = MemberQuota.forHost(place.address(), seen, Set.of()).bytes();
         var version = place.facts().etcdVersion().orElse(running);
-        return Optional.of(new LiftedQuota(place, version, replay, quota)).filter(_ -> replay.canOutgrow(quota));
+        return Optional.of(new LiftedQuota(place, version, replay, quota)).filter(_ -> replay.canExceedQuota(quota));
     }
 
     /// etcd 3.6 knows both names of the threshold, and exits if it gets both.
@@ -46,8 +47,8 @@ public record LiftedQuota(EtcdHost place, Version version, LogReplay replay, lon
         return settings;
     }
 
-    /// Returns the drop-in's line for etcd 3.4. etcdctl runs as the owner of the file, which it replaces. It is skipped
-    /// while an etcd has the file locked, as after a restart of kubelet alone.
+    /// Returns the drop-in's line for etcd 3.4. etcdctl runs as the owner of the file, which it replaces. It is
+    /// skipped while an etcd has the file locked, as after a restart of kubelet alone.
     String dropInLines() {
         return defragmentsItself()
                 ? ""

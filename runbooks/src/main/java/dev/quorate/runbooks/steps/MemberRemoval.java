@@ -64,7 +64,7 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
         }
         var empty = new HostCheck.NoData(host.address(), host.data());
         return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
-                        && host.host().facts().dependents().startingEtcd().isEmpty()
+                        && host.host().facts().dependents().listEtcdStarters().isEmpty()
                 ? Optional.of(HostSteps.unmaskForGood(host, empty, Risk.CHANGING))
                 : Optional.empty();
     }

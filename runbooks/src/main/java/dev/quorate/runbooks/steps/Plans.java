@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.LogReplay;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
@@ -92,7 +92,8 @@ public final class Plans {
         var seats = others.stream()
                 .map(member -> new Bootstrap.Seat(member.id().hex(), member.peerUrls()))
                 .toList();
-        var lifted = LiftedQuota.ifNeeded(now.seen(), place, now.version(), LogReplay.to(place.address(), now.seen()));
+        var lifted = LiftedQuota.ifNeeded(
+                now.seen(), place, now.version(), RaftLogReplay.estimateForJoiner(place.address(), now.seen()));
         var planned = Overrides.joining(
                         refusals, place, new Bootstrap(seats, name, List.of(peerUrl)), lifted, Stamp.of(now.seen()))
                 .asPlan(overrides -> plan.apply(new Joining(

@@ -42,6 +42,6 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
                         + " never comes back. The host can only join as a new member.",
                 Remedy.byHand("On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
                                 + new EtcdHost(host, unit).focus().moveAside("removed") + "`, which deletes nothing.")
-                        .then("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
+                        .thenCommand("Then add the host.", BotCommand.add(unit.memberName(), host.address())));
     }
 }

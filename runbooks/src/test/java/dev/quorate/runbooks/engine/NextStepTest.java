@@ -262,7 +262,7 @@ class NextStepTest {
 
         assertThat(command.typed()).isEqualTo(typed);
         assertThat(Runbooks.all())
-                .filteredOn(runbook -> runbook.phrase().head().equals(command.head()))
+                .filteredOn(runbook -> runbook.phrase().head().equals(command.phraseStart()))
                 .singleElement()
                 .satisfies(runbook -> {
                     assertThat(runbook.name()).isEqualTo(wanted.runbook());

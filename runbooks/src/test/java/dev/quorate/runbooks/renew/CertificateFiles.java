@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.ClusterCertificates;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostCertificates;
+import dev.quorate.core.cluster.HostCertificates.CertificateFile;
 import dev.quorate.core.cluster.HostCertificates.Connections;
-import dev.quorate.core.cluster.HostCertificates.Content;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
@@ -74,9 +74,10 @@ public final class CertificateFiles {
                 clock,
                 Stream.of(Use.SERVER, Use.PEER)
                         .map(use -> new HostCertificates.KeyPair(
-                                new TlsFiles.Pair(use, name + ".crt", name + ".key"),
-                                new Content(name + ".crt", name + ".key", Optional.of(current), Optional.empty()),
-                                staged.map(next -> new Content(
+                                new TlsFiles.KeyPairPaths(use, name + ".crt", name + ".key"),
+                                new CertificateFile(
+                                        name + ".crt", name + ".key", Optional.of(current), Optional.empty()),
+                                staged.map(next -> new CertificateFile(
                                         name + ".crt.new", name + ".key", Optional.of(next), stagedKeyFault))))
                         .toList(),
                 Map.of(Use.CLIENT, ca, Use.PEER, ca),

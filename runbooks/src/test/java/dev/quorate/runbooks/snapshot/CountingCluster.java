@@ -108,7 +108,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
                 new Snapshot(clock.now(), "/snapshots/" + name, bytes, sum, revision)
                         .with(Provenance.OF_A_PLAN
                                 .from(id)
-                                .numbered(Provenance.Sequence.next(folder.snapshots(), clock.now(), sum))));
+                                .withSequence(Provenance.Sequence.next(folder.snapshots(), clock.now(), sum))));
         return new Outcome.Done(List.of());
     }
 

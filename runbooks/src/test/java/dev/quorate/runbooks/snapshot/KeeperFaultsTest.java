@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
@@ -152,7 +152,7 @@ final class KeeperFaultsTest {
         bot.restart();
 
         assertThat(bot.snapshotScheduler.scheduleState(Scene.NAME).faults())
-                .containsOnlyKeys(ScheduleState.Fault.COPY, ScheduleState.Fault.LATE);
+                .containsOnlyKeys(SnapshotScheduleState.Fault.COPY, SnapshotScheduleState.Fault.LATE);
         assertThat(bot.room).isEmpty();
     }
 

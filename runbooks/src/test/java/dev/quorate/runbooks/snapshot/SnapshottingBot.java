@@ -6,9 +6,9 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.cluster.SnapshotUses;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -99,7 +99,9 @@ final class SnapshottingBot {
         var _ = cluster.save(new EtcdCall.Save(name), via, EVERY, SnapshotReader.Transfer.TO_THE_END);
         var saved = new HashMap<>(lineage.snapshots().saved());
         saved.put(name, purpose);
-        record(lineage.had(), new SnapshotUses(saved, lineage.snapshots().restored()));
+        record(
+                lineage.had(),
+                new RecordedSnapshotUses(saved, lineage.snapshots().restored()));
         return name;
     }
 
@@ -114,10 +116,10 @@ final class SnapshottingBot {
         cluster.id = new ClusterId(cluster.revision);
         record(
                 Stream.concat(lineage.had().stream(), Stream.of(cluster.id)).toList(),
-                new SnapshotUses(lineage.snapshots().saved(), Optional.of(name)));
+                new RecordedSnapshotUses(lineage.snapshots().saved(), Optional.of(name)));
     }
 
-    private void record(List<ClusterId> had, SnapshotUses uses) {
+    private void record(List<ClusterId> had, RecordedSnapshotUses uses) {
         lineage = new Lineage(had, Set.copyOf(had), 0, Set.of(), Map.of(), uses);
     }
 

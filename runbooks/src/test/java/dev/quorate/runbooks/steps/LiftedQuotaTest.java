@@ -3,7 +3,7 @@ package dev.quorate.runbooks.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.LogReplay;
+import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.plan.Action;
@@ -160,8 +160,8 @@ class LiftedQuotaTest {
     @Test
     void a_log_that_cannot_be_measured_is_judged_by_its_number_of_writes() {
         var scene = SceneFactory.OLD.dead(3, 2).withoutHost(1);
-        assertThat(LogReplay.warningFor(Scene.address(2), scene.state())).isEmpty();
-        assertThat(LogReplay.warningFor(
+        assertThat(RaftLogReplay.warningFor(Scene.address(2), scene.state())).isEmpty();
+        assertThat(RaftLogReplay.warningFor(
                         Scene.address(2), afterWrites(scene, 5000).state()))
                 .isPresent();
     }

@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberAgreement;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.ScheduleState;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
@@ -48,7 +48,7 @@ final class SnapshotWatchTest {
     private final SimulatedCluster cluster = new SimulatedCluster(PROD, 3, clock);
     private final PortInterceptor hosts = new PortInterceptor(cluster);
     private final List<Notice.Incident> told = new CopyOnWriteArrayList<>();
-    private volatile ScheduleState schedule = ScheduleState.UNKNOWN;
+    private volatile SnapshotScheduleState schedule = SnapshotScheduleState.UNKNOWN;
     private Watch watch = watch(Map.of(PROD, Set.of("oncall")));
 
     @AfterEach
@@ -58,7 +58,8 @@ final class SnapshotWatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_fault_is_told_at_the_next_look_once_and_calls_nobody(ScheduleState.Fault fault) throws InterruptedException {
+    void a_fault_is_told_at_the_next_look_once_and_calls_nobody(SnapshotScheduleState.Fault fault)
+            throws InterruptedException {
         looks(5);
         assertThat(told).isEmpty();
         fails(fault);
@@ -71,7 +72,7 @@ final class SnapshotWatchTest {
         });
         assertThat(hosts.visits()).isZero();
 
-        schedule = ScheduleState.UNKNOWN;
+        schedule = SnapshotScheduleState.UNKNOWN;
         looks(2);
         assertThat(told.getLast().text()).startsWith("Over.");
         assertThat(begun()).hasSize(1);
@@ -81,7 +82,7 @@ final class SnapshotWatchTest {
     void a_member_that_is_down_hides_no_failing_copy() throws InterruptedException {
         cluster.kill(2);
         looks(5);
-        fails(ScheduleState.Fault.COPY);
+        fails(SnapshotScheduleState.Fault.COPY);
         looks(1);
 
         assertThat(begun()).hasSize(2);
@@ -93,7 +94,7 @@ final class SnapshotWatchTest {
     void a_lost_quorum_explains_a_missed_snapshot_until_the_schedule_has_had_time() throws InterruptedException {
         List.of(1, 2).forEach(cluster::kill);
         looks(5);
-        fails(ScheduleState.Fault.LATE);
+        fails(SnapshotScheduleState.Fault.LATE);
         looks(5);
         List.of(1, 2).forEach(cluster::revive);
         looks(30);
@@ -126,7 +127,7 @@ final class SnapshotWatchTest {
         watch.close();
         watch = watch(Map.of());
         compared(false);
-        fails(ScheduleState.Fault.LATE);
+        fails(SnapshotScheduleState.Fault.LATE);
         looks(5);
 
         assertThat(told).isEmpty();
@@ -140,13 +141,14 @@ final class SnapshotWatchTest {
         var agreement =
                 differs ? new MemberAgreement(2, 3, List.of(status.memberId())) : new MemberAgreement(3, 3, List.of());
         var snapshot = new Snapshot(clock.now(), "a.db", 1, "", 1)
-                .with(Provenance.OF_A_PLAN.from(status.clusterId()).compared(agreement));
-        schedule = new ScheduleState(
-                Optional.of(new ScheduleState.OffSite("/mnt", clock.now(), List.of(snapshot))), Map.of());
+                .with(Provenance.OF_A_PLAN.from(status.clusterId()).withAgreement(agreement));
+        schedule = new SnapshotScheduleState(
+                Optional.of(new SnapshotScheduleState.OffSiteListing("/mnt", clock.now(), List.of(snapshot))),
+                Map.of());
     }
 
-    private void fails(ScheduleState.Fault fault) {
-        schedule = new ScheduleState(schedule.offSite(), Map.of(fault, "the disk is full"));
+    private void fails(SnapshotScheduleState.Fault fault) {
+        schedule = new SnapshotScheduleState(schedule.offSite(), Map.of(fault, "the disk is full"));
     }
 
     private ClusterView view() {

@@ -37,7 +37,7 @@ final class ClusterMetrics {
         }
 
         Stream<Snapshot> snapshots() {
-            return catalog.stream().flatMap(all -> all.sound().filter(one -> !all.isOfAnotherCluster(one)));
+            return catalog.stream().flatMap(all -> all.undamaged().filter(one -> !all.isOfAnotherCluster(one)));
         }
 
         /// A date in the future would silence every alert on the age. So would no sample, so it is 0 if all dates are.
@@ -165,7 +165,7 @@ final class ClusterMetrics {
                 "quorate_held_snapshots",
                 "Snapshots that retention keeps because data was lost after them.",
                 (row, to) -> row.catalog()
-                        .ifPresent(all -> to.add((double) all.sound()
+                        .ifPresent(all -> to.add((double) all.undamaged()
                                 .filter(one -> one.provenance().held().isPresent())
                                 .count())));
     }

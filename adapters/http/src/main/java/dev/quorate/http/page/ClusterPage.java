@@ -171,8 +171,8 @@ record ClusterPage(
                 .orElse("");
         var remarks = Stream.of(
                         snapshot.provenance().held().map(why -> "I keep it, because afterwards " + why + "."),
-                        catalog.flaw(snapshot).map(flaw -> "Take care: " + flaw.clause() + "."),
-                        snapshot.login().sentence())
+                        catalog.findFlaw(snapshot).map(flaw -> "Take care: " + flaw.clause() + "."),
+                        snapshot.login().describe())
                 .flatMap(Optional::stream)
                 .toList();
         // A good test result that is stored beside an off-site copy is not trusted.

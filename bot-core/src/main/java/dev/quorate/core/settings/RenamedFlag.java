@@ -1,8 +1,5 @@
-package dev.quorate.core.cluster;
+package dev.quorate.core.settings;
 
-import dev.quorate.core.settings.SettingNames;
-import dev.quorate.core.settings.SettingSource;
-import dev.quorate.core.settings.SettingValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -36,18 +33,18 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
             withoutPrefix("warning-apply-duration"),
             withoutPrefix("warning-unary-request-duration"),
             withoutPrefix("watch-progress-notify-interval"),
-            gate("compact-hash-check-enabled", "CompactHashCheck"),
-            gate("enable-lease-checkpoint", "LeaseCheckpoint"),
-            gate("enable-lease-checkpoint-persist", "LeaseCheckpointPersist"),
-            gate("initial-corrupt-check", "InitialCorruptCheck"),
-            gate("stop-grpc-service-on-defrag", "StopGRPCServiceOnDefrag"),
-            gate("txn-mode-write-with-shared-buffer", "TxnModeWriteWithSharedBuffer"));
+            asFeatureGate("compact-hash-check-enabled", "CompactHashCheck"),
+            asFeatureGate("enable-lease-checkpoint", "LeaseCheckpoint"),
+            asFeatureGate("enable-lease-checkpoint-persist", "LeaseCheckpointPersist"),
+            asFeatureGate("initial-corrupt-check", "InitialCorruptCheck"),
+            asFeatureGate("stop-grpc-service-on-defrag", "StopGRPCServiceOnDefrag"),
+            asFeatureGate("txn-mode-write-with-shared-buffer", "TxnModeWriteWithSharedBuffer"));
 
     private static RenamedFlag withoutPrefix(String name) {
         return new RenamedFlag(EXPERIMENTAL + name, name, false);
     }
 
-    private static RenamedFlag gate(String name, String gate) {
+    private static RenamedFlag asFeatureGate(String name, String gate) {
         return new RenamedFlag(EXPERIMENTAL + name, gate, true);
     }
 
@@ -57,14 +54,14 @@ public record RenamedFlag(String name, String successor, boolean isGate) {
     }
 
     /// Says what to write for this flag of the unit, as in `replace --log-output with --log-outputs`.
-    public String replacementIn(SettingSource unit) {
-        return replacement(
+    public String adviseFor(SettingSource unit) {
+        return describeReplacement(
                 flag -> unit.spellLike(name, flag),
                 unit.setting(SettingNames.toVariable(name)).orElse(""));
     }
 
     /// A feature gate gets the old flag's `value`. etcd reads only the last list of gates.
-    public String replacement(UnaryOperator<String> spelling, String value) {
+    public String describeReplacement(UnaryOperator<String> spelling, String value) {
         return "replace " + spelling.apply(name) + " with "
                 + (isGate
                         ? successor + "=" + !SettingValues.isFalse(value) + " in the one list " + spelling.apply(GATES)

@@ -13,25 +13,25 @@ import java.util.stream.Stream;
 ///
 /// - `members`: empty if no list is known
 /// - `source`: the copy that the list is from; empty with a quorum
-record Membership(List<Member> members, Optional<Copy> source) {
-    static Membership of(ClusterState seen) {
-        return without(Set.of(), seen);
+record KnownMemberList(List<Member> members, Optional<Copy> source) {
+    static KnownMemberList of(ClusterState seen) {
+        return ignoringHosts(Set.of(), seen);
     }
 
     /// Leaves out the lists on these hosts.
-    static Membership without(Set<Address> givenUp, ClusterState seen) {
+    static KnownMemberList ignoringHosts(Set<Address> givenUp, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear clear) {
-            return new Membership(clear.members(), Optional.empty());
+            return new KnownMemberList(clear.members(), Optional.empty());
         }
         var hosts = seen.addresses().stream()
-                .filter(host -> !givenUp.contains(host) && !seen.looksRetired(host) && isOfThisCluster(host, seen))
+                .filter(host -> !givenUp.contains(host) && !seen.seemsRetired(host) && isOfThisCluster(host, seen))
                 .toList();
         return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
-                .map(host ->
-                        new Membership(reported(host, seen).orElseGet(() -> stored(host, seen)), Copy.on(host, seen)))
+                .map(host -> new KnownMemberList(
+                        readReportedList(host, seen).orElseGet(() -> readStoredList(host, seen)), Copy.on(host, seen)))
                 .filter(known -> !known.members().isEmpty())
                 .findFirst()
-                .orElse(new Membership(List.of(), Optional.empty()));
+                .orElse(new KnownMemberList(List.of(), Optional.empty()));
     }
 
     /// A disk of another cluster has another list. If its past ids are unknown, the cluster that answers counts.
@@ -47,7 +47,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
 
     /// Whether the list proves that this member was removed. A list that is behind the member's data, or that of a
     /// stranger, proves nothing.
-    boolean lacks(MemberId member, Optional<Copy> data) {
+    boolean provesRemoval(MemberId member, Optional<Copy> data) {
         return !members.isEmpty()
                 && members.stream().noneMatch(listed -> listed.id().equals(member))
                 && source.filter(list -> data.filter(own -> list.lacksCommittedOf(own)
@@ -56,20 +56,20 @@ record Membership(List<Member> members, Optional<Copy> source) {
                         .isEmpty();
     }
 
-    private static Optional<List<Member>> reported(Address host, ClusterState seen) {
+    private static Optional<List<Member>> readReportedList(Address host, ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.endpoint().address().equals(host))
                 .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var listed)
                         ? listed
                         : List.<Member>of())
                 .filter(listed -> !listed.isEmpty())
-                .map(new ClientUrls(seen)::withOwnOnly)
+                .map(new AdvertisedClientUrls(seen)::dropForeignUrls)
                 .findFirst();
     }
 
     /// A list without its own member is that of a snapshot if no election has followed. Otherwise the member was
     /// removed.
-    private static List<Member> stored(Address host, ClusterState seen) {
+    private static List<Member> readStoredList(Address host, ClusterState seen) {
         var entries = seen.data(host)
                 .flatMap(HostView.DataDirectory::database)
                 .map(DatabaseEnd::members)
@@ -78,15 +78,15 @@ record Membership(List<Member> members, Optional<Copy> source) {
                 .flatMap(HostView.DataDirectory::end)
                 .filter(end -> end.term() > 1)
                 .isPresent();
-        return hasRun || entries.stream().anyMatch(entry -> holds(host, entry, seen))
-                ? placed(entries, seen)
+        return hasRun || entries.stream().anyMatch(entry -> holdsLogOf(host, entry, seen))
+                ? assignToHosts(entries, seen)
                 : List.of();
     }
 
     /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or
     /// else one with its peer URL. An entry that fits no host counts only while a host is unobserved that it may
     /// belong to.
-    private static List<Member> placed(List<StoredMembers.One> entries, ClusterState seen) {
+    private static List<Member> assignToHosts(List<StoredMembers.One> entries, ClusterState seen) {
         var hosts = Stream.concat(
                         seen.addresses().stream(),
                         seen.endpoints().stream().map(view -> view.endpoint().address()))
@@ -95,10 +95,10 @@ record Membership(List<Member> members, Optional<Copy> source) {
         var left = new ArrayList<>(entries);
         var placed = new LinkedHashMap<Address, Member>();
         List<BiPredicate<Address, StoredMembers.One>> rules = List.of(
-                (host, entry) -> holds(host, entry, seen),
-                (host, entry) -> advertises(host, entry, seen),
+                (host, entry) -> holdsLogOf(host, entry, seen),
+                (host, entry) -> advertisesPeerUrl(host, entry, seen),
                 (host, entry) -> seen.facts(host).isEmpty()
-                        && hosts.stream().noneMatch(other -> advertises(other, entry, seen)));
+                        && hosts.stream().noneMatch(other -> advertisesPeerUrl(other, entry, seen)));
         for (var rule : rules) {
             for (var host : hosts) {
                 left.stream()
@@ -106,18 +106,18 @@ record Membership(List<Member> members, Optional<Copy> source) {
                         .findFirst()
                         .ifPresent(entry -> {
                             left.remove(entry);
-                            placed.put(host, member(entry, host, seen));
+                            placed.put(host, toMember(entry, host, seen));
                         });
             }
         }
         return placed.values().stream().sorted().toList();
     }
 
-    private static boolean holds(Address host, StoredMembers.One entry, ClusterState seen) {
+    private static boolean holdsLogOf(Address host, StoredMembers.One entry, ClusterState seen) {
         return seen.wal(host).filter(log -> log.member().equals(entry.id())).isPresent();
     }
 
-    private static boolean advertises(Address host, StoredMembers.One entry, ClusterState seen) {
+    private static boolean advertisesPeerUrl(Address host, StoredMembers.One entry, ClusterState seen) {
         return Url.parse(entry.peerUrl())
                 .filter(url -> url.host().equalsIgnoreCase(host.value())
                         || seen.unit(host)
@@ -128,7 +128,7 @@ record Membership(List<Member> members, Optional<Copy> source) {
     }
 
     /// The entry has no name, so its id stands for that. The client URL says on which host the member was found.
-    private static Member member(StoredMembers.One entry, Address host, ClusterState seen) {
+    private static Member toMember(StoredMembers.One entry, Address host, ClusterState seen) {
         var like = seen.endpoints().getFirst().endpoint();
         var client = new Url(like.scheme(), host.value(), like.port());
         return new Member(

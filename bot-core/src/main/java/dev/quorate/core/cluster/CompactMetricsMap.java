@@ -10,13 +10,13 @@ import java.util.stream.IntStream;
 
 /// The values of one sample, unchangeable, in a third of a hash map's memory. The watch keeps two samples of each of
 /// thousands of members. A sample has about 70 values, so finding one by walking them is quick enough.
-final class PackedSeries extends AbstractMap<Metrics.Series, Double> {
+final class CompactMetricsMap extends AbstractMap<Metrics.Series, Double> {
     private final List<Metric> metrics;
     private final long[] peers;
     private final double[] bounds;
     private final double[] values;
 
-    PackedSeries(Map<Metrics.Series, Double> loose) {
+    CompactMetricsMap(Map<Metrics.Series, Double> loose) {
         var all = List.copyOf(loose.entrySet());
         metrics = all.stream().map(one -> one.getKey().metric()).toList();
         peers = all.stream().mapToLong(one -> one.getKey().peer().value()).toArray();

@@ -1,6 +1,6 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.cluster.HostCertificates.Content;
+import dev.quorate.core.cluster.HostCertificates.CertificateFile;
 import dev.quorate.core.cluster.HostCertificates.KeyPair;
 import dev.quorate.core.cluster.TlsFiles.Use;
 import java.util.LinkedHashMap;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// The one answer to "may etcd on this host rely on these certificates?". Planning asks it, and so does the run before
 /// and after it puts a file in place. `seen` must hold the certificates of the cluster.
-public record CertificateReview(ClusterState seen, Address host, HostCertificates found) {
+public record CertificateValidator(ClusterState seen, Address host, HostCertificates found) {
     /// `why` is a clause that names the file.
     public record Fault(Kind kind, String why) {
         public enum Kind {
@@ -25,88 +25,90 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
     }
 
     /// Judges the new files, also against those that they are to replace.
-    public Optional<Fault> ofStaged() {
-        return first(pair -> pair.staged()
-                        .map(staged -> inItself(pair, staged).or(() -> againstCurrent(pair, staged)))
-                        .orElseGet(() -> leftDue(pair)))
-                .or(this::refusal);
+    public Optional<Fault> checkStaged() {
+        return findFirstFault(pair -> pair.staged()
+                        .map(staged -> checkContent(pair, staged).or(() -> compareWithCurrent(pair, staged)))
+                        .orElseGet(() -> checkUnrenewed(pair)))
+                .or(this::checkPeerRefusals);
     }
 
     /// Judges the files that are in place.
-    public Optional<Fault> ofCurrent() {
-        return first(pair -> inItself(pair, pair.current()));
+    public Optional<Fault> checkCurrent() {
+        return findFirstFault(pair -> checkContent(pair, pair.current()));
     }
 
-    /// Like `ofCurrent`, for files whose predecessors are gone. They must name the member as it is dialed.
-    public Optional<Fault> ofReplaced() {
-        return ofCurrent()
-                .or(() -> first(pair -> pair.current()
+    /// Like `checkCurrent`, for files whose predecessors are gone. They must name the member as it is dialed.
+    public Optional<Fault> checkReplaced() {
+        return checkCurrent()
+                .or(() -> findFirstFault(pair -> pair.current()
                         .chain()
-                        .flatMap(chain -> lostName(pair.current(), chain, dialedNames(pair, chain)))));
+                        .flatMap(chain -> checkNames(pair.current(), chain, dialedNames(pair, chain)))));
     }
 
     /// Judges the authority that kubeadm would sign with. It must be the one of the present certificates.
-    public Optional<Fault> ofSigner(Credentials.Pem signer) {
+    public Optional<Fault> checkSigner(Credentials.Pem signer) {
         return signer.content()
                 .map(bundle -> bundle.each().getFirst())
-                .map(ca -> dates(signer.path(), ca)
-                        .or(() -> first(pair -> pair.current()
+                .map(ca -> checkDates(signer.path(), ca)
+                        .or(() -> findFirstFault(pair -> pair.current()
                                 .chain()
                                 .filter(chain -> !chain.isSignedBy(ca))
-                                .flatMap(_ -> fault(
+                                .flatMap(_ -> faultAt(
                                         Fault.Kind.AUTHORITY,
                                         signer.path(),
                                         "has not signed " + pair.current().path()))
-                                .or(() -> trust(pair.use(), signer.path(), ca)))))
-                .orElseGet(() -> fault(Fault.Kind.OTHER, signer.path(), "holds no certificate"));
+                                .or(() -> checkTrust(pair.use(), signer.path(), ca)))))
+                .orElseGet(() -> faultAt(Fault.Kind.OTHER, signer.path(), "holds no certificate"));
     }
 
-    private Optional<Fault> first(Function<KeyPair, Optional<Fault>> judge) {
+    private Optional<Fault> findFirstFault(Function<KeyPair, Optional<Fault>> judge) {
         return found.pairs().stream()
                 .flatMap(pair -> judge.apply(pair).stream())
                 .findFirst();
     }
 
-    private Optional<Fault> inItself(KeyPair pair, Content content) {
-        var path = content.path();
-        return content.chain()
-                .map(chain -> content.keyFault()
+    private Optional<Fault> checkContent(KeyPair pair, CertificateFile certificateFile) {
+        var path = certificateFile.path();
+        return certificateFile
+                .chain()
+                .map(chain -> certificateFile
+                        .keyFault()
                         .map(why -> new Fault(Fault.Kind.OTHER, "on " + host + ", " + why))
-                        .or(() -> trust(pair.use(), path, chain))
-                        .or(() -> dates(path, chain))
-                        .or(() -> chain.flaw().flatMap(flaw -> fault(Fault.Kind.OTHER, path, flaw)))
-                        .or(() -> usages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use()))))
-                .orElseGet(() -> fault(Fault.Kind.OTHER, path, "holds no certificate"));
+                        .or(() -> checkTrust(pair.use(), path, chain))
+                        .or(() -> checkDates(path, chain))
+                        .or(() -> chain.findFlaw().flatMap(flaw -> faultAt(Fault.Kind.OTHER, path, flaw)))
+                        .or(() -> checkUsages(path, chain, isShownAsServer(pair.use()), isShownAsClient(pair.use()))))
+                .orElseGet(() -> faultAt(Fault.Kind.OTHER, path, "holds no certificate"));
     }
 
-    private Optional<Fault> againstCurrent(KeyPair pair, Content staged) {
+    private Optional<Fault> compareWithCurrent(KeyPair pair, CertificateFile staged) {
         var path = staged.path();
         var next = staged.chain().orElseThrow();
         return pair.current()
                 .chain()
-                .flatMap(old -> otherAuthority(path, old, next)
-                        .or(() -> lostName(staged, next, old.names()))
-                        .or(() ->
-                                usages(path, next, pair.use() != Use.CLIENT && old.servesServer(), old.servesClient()))
-                        .or(() -> otherUser(path, old, next))
+                .flatMap(old -> checkSameAuthority(path, old, next)
+                        .or(() -> checkNames(staged, next, old.names()))
+                        .or(() -> checkUsages(
+                                path, next, pair.use() != Use.CLIENT && old.servesServer(), old.servesClient()))
+                        .or(() -> checkCommonName(path, old, next))
                         .or(() -> next.until().isAfter(old.until())
                                 ? Optional.empty()
-                                : fault(
+                                : faultAt(
                                         Fault.Kind.OTHER,
                                         path,
                                         "ends on " + Utc.day(next.until()) + ", no later than the old certificate")));
     }
 
-    private Optional<Fault> leftDue(KeyPair pair) {
+    private Optional<Fault> checkUnrenewed(KeyPair pair) {
         return pair.current()
                 .chain()
                 .map(CertificateChain::until)
                 .filter(until -> until.isBefore(seen.at().plus(ClusterCertificates.DUE)))
-                .flatMap(until -> fault(
+                .flatMap(until -> faultAt(
                         Fault.Kind.OTHER,
                         pair.current().path(),
                         "has no new certificate beside it, and its end is " + Utc.day(until)))
-                .or(() -> inItself(pair, pair.current()));
+                .or(() -> checkContent(pair, pair.current()));
     }
 
     private static boolean isShownAsServer(Use use) {
@@ -118,17 +120,17 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
             case SERVER -> false;
             case PEER ->
                 found.authorities().containsKey(Use.PEER)
-                        && found.pair(Use.PEER_CLIENT).isEmpty();
+                        && found.findPair(Use.PEER_CLIENT).isEmpty();
             case PEER_CLIENT, CLIENT -> true;
         };
     }
 
-    private Optional<Fault> usages(String path, CertificateChain chain, boolean asServer, boolean asClient) {
+    private Optional<Fault> checkUsages(String path, CertificateChain chain, boolean asServer, boolean asClient) {
         if (asServer && !chain.servesServer()) {
-            return fault(Fault.Kind.OTHER, path, "lacks the usage serverAuth");
+            return faultAt(Fault.Kind.OTHER, path, "lacks the usage serverAuth");
         }
         return asClient && !chain.servesClient()
-                ? fault(Fault.Kind.OTHER, path, "lacks the usage clientAuth")
+                ? faultAt(Fault.Kind.OTHER, path, "lacks the usage clientAuth")
                 : Optional.empty();
     }
 
@@ -147,69 +149,74 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
         };
     }
 
-    private Optional<Fault> lostName(Content content, CertificateChain chain, List<String> needed) {
+    private Optional<Fault> checkNames(CertificateFile certificateFile, CertificateChain chain, List<String> needed) {
         return needed.stream()
                 .filter(name -> !chain.isFor(name))
                 .findFirst()
-                .flatMap(name ->
-                        fault(Fault.Kind.OTHER, content.path(), "lacks the name " + CertificateChain.printable(name)));
+                .flatMap(name -> faultAt(
+                        Fault.Kind.OTHER,
+                        certificateFile.path(),
+                        "lacks the name " + CertificateChain.sanitizeName(name)));
     }
 
     /// etcd takes the common name for the user, and `--peer-cert-allowed-cn` goes by it.
-    private Optional<Fault> otherUser(String path, CertificateChain old, CertificateChain next) {
+    private Optional<Fault> checkCommonName(String path, CertificateChain old, CertificateChain next) {
         return old.commonName().equals(next.commonName())
                 ? Optional.empty()
-                : fault(
+                : faultAt(
                         Fault.Kind.OTHER,
                         path,
                         "has the common name "
-                                + CertificateChain.printable(next.commonName().orElse("-")) + " in place of "
-                                + CertificateChain.printable(old.commonName().orElse("-")));
+                                + CertificateChain.sanitizeName(
+                                        next.commonName().orElse("-")) + " in place of "
+                                + CertificateChain.sanitizeName(old.commonName().orElse("-")));
     }
 
     /// It has to be valid by the clock of everybody who checks it.
-    private Optional<Fault> dates(String path, CertificateChain chain) {
+    private Optional<Fault> checkDates(String path, CertificateChain chain) {
         var clocks = Stream.concat(
-                        Stream.of(seen.at()), all().hosts().values().stream().map(HostCertificates::clock))
+                        Stream.of(seen.at()),
+                        clusterCertificates().hosts().values().stream().map(HostCertificates::clock))
                 .sorted()
                 .toList();
         for (var link : chain.each()) {
             var what = link.leaf().equals(chain.leaf()) ? "" : "has an intermediate authority that ";
             if (link.until().isBefore(clocks.getLast())) {
-                return fault(Fault.Kind.OTHER, path, what + "expired on " + Utc.day(link.until()));
+                return faultAt(Fault.Kind.OTHER, path, what + "expired on " + Utc.day(link.until()));
             }
             if (link.from().isAfter(clocks.getFirst())) {
-                return fault(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
+                return faultAt(Fault.Kind.PASSING, path, what + "is not valid before " + Utc.day(link.from()));
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Fault> trust(Use use, String path, CertificateChain chain) {
-        for (var judge : judges(use).entrySet()) {
+    private Optional<Fault> checkTrust(Use use, String path, CertificateChain chain) {
+        for (var judge : findTrustFiles(use).entrySet()) {
             var bundle = judge.getValue().content();
             var file = judge.getValue().path() + " on " + judge.getKey();
             if (bundle.isEmpty()) {
-                return fault(Fault.Kind.OTHER, path, "cannot be checked, because I cannot read " + file);
+                return faultAt(Fault.Kind.OTHER, path, "cannot be checked, because I cannot read " + file);
             }
             if (!chain.isSignedBy(bundle.get())) {
-                return fault(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
+                return faultAt(Fault.Kind.AUTHORITY, path, "is from an authority that " + file + " does not trust");
             }
             var end = bundle.get().reliedOnBy(List.of(chain)).until();
             if (end.isBefore(seen.at())) {
-                return fault(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
+                return faultAt(Fault.Kind.AUTHORITY, path, "needs " + file + ", which expired on " + Utc.day(end));
             }
         }
         return Optional.empty();
     }
 
     /// Returns the CA files that have to trust a certificate of this use, by where they are.
-    private Map<String, Credentials.Pem> judges(Use use) {
+    private Map<String, Credentials.Pem> findTrustFiles(Use use) {
         var judges = new LinkedHashMap<String, Credentials.Pem>();
         if (use == Use.SERVER) {
-            all().own().authority().ifPresent(file -> judges.put("my machine", file));
+            clusterCertificates().own().authority().ifPresent(file -> judges.put("my machine", file));
         } else {
-            all().hosts()
+            clusterCertificates()
+                    .hosts()
                     .forEach((at, theirs) -> Optional.ofNullable(
                                     theirs.authorities().get(use.isBetweenMembers() ? Use.PEER : Use.CLIENT))
                             .ifPresent(file -> judges.put(at.value(), file)));
@@ -218,9 +225,9 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
     }
 
     /// A CA file may hold two authorities. Clients, and hosts that are away, may still know only the old one.
-    private Optional<Fault> otherAuthority(String path, CertificateChain old, CertificateChain next) {
+    private Optional<Fault> checkSameAuthority(String path, CertificateChain old, CertificateChain next) {
         var signers = Stream.of(Use.values())
-                .flatMap(use -> judges(use).values().stream())
+                .flatMap(use -> findTrustFiles(use).values().stream())
                 .flatMap(file -> file.content().stream())
                 .distinct()
                 .flatMap(bundle -> bundle.each().stream())
@@ -228,10 +235,10 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
                 .toList();
         return signers.isEmpty() || signers.stream().anyMatch(next::isSignedBy)
                 ? Optional.empty()
-                : fault(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
+                : faultAt(Fault.Kind.AUTHORITY, path, "is from another authority than the old certificate");
     }
 
-    private Optional<Fault> refusal() {
+    private Optional<Fault> checkPeerRefusals() {
         return found.connections().refusedBy().stream()
                 .findFirst()
                 .map(peer -> new Fault(
@@ -241,11 +248,11 @@ public record CertificateReview(ClusterState seen, Address host, HostCertificate
                                 + host));
     }
 
-    private Optional<Fault> fault(Fault.Kind kind, String path, String predicate) {
+    private Optional<Fault> faultAt(Fault.Kind kind, String path, String predicate) {
         return Optional.of(new Fault(kind, path + " on " + host + " " + predicate));
     }
 
-    private ClusterCertificates all() {
+    private ClusterCertificates clusterCertificates() {
         return seen.exam().certificates();
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// Follows the number of keys through a run of snapshots, and knows those that would matter if it kept falling. Its
 /// answers stay the same when the others are deleted, so a loss cannot escape by being slow.
-final class KeyDecline {
+final class KeyCountTrend {
     /// Percent of the peak. For each, the last snapshot that had as many keys is remembered.
     private static final List<Integer> LEVELS = List.of(100, 97, 90, 75, 50);
     private static final int NEARLY_ALL = LEVELS.get(1);
@@ -26,21 +26,21 @@ final class KeyDecline {
     private Snapshot beforeStart;
 
     /// All snapshots must have a count.
-    KeyDecline(Snapshot first) {
+    KeyCountTrend(Snapshot first) {
         levels = new ArrayList<>(Collections.nCopies(LEVELS.size(), first));
         last = first;
         start = first;
         beforeStart = first;
     }
 
-    void add(Snapshot next) {
+    void addSnapshot(Snapshot next) {
         var peak = peak();
         for (var at = 0; at < LEVELS.size(); at++) {
-            if (hasPercent(next, LEVELS.get(at), peak)) {
+            if (hasPercentOfKeys(next, LEVELS.get(at), peak)) {
                 levels.set(at, next);
             }
         }
-        if (hasPercent(next, 100, last)) {
+        if (hasPercentOfKeys(next, 100, last)) {
             beforeStart = last;
             start = next;
         }
@@ -51,7 +51,7 @@ final class KeyDecline {
         return levels.getFirst();
     }
 
-    Stream<Snapshot> needed() {
+    Stream<Snapshot> snapshotsToKeep() {
         return Stream.of(
                         levels,
                         List.of(start, last),
@@ -60,60 +60,60 @@ final class KeyDecline {
     }
 
     /// Returns the snapshots to hold if the next one has this count, the fullest first. None unless that is a loss.
-    List<Snapshot> lostAt(KeyCount next) {
-        var fromLast = count(last).isDeletedAt(next);
-        if (fromLast || count(start).isDeletedAt(next)) {
-            var top = (fromLast && hasPercent(last, NEARLY_ALL, start)) ? last : start;
+    List<Snapshot> findSnapshotsToHold(KeyCount next) {
+        var fromLast = keyCountOf(last).isDeletedAt(next);
+        if (fromLast || keyCountOf(start).isDeletedAt(next)) {
+            var top = (fromLast && hasPercentOfKeys(last, NEARLY_ALL, start)) ? last : start;
 
-            return Stream.concat(beforeAPause(top, next.revision()).stream(), Stream.of(top, fromLast ? last : top))
+            return Stream.concat(findEarlierPeak(top, next.revision()).stream(), Stream.of(top, fromLast ? last : top))
                     .distinct()
                     .toList();
         }
-        return count(peak()).isDeletedAt(next) ? fullest() : List.of();
+        return keyCountOf(peak()).isDeletedAt(next) ? fullestSnapshots() : List.of();
     }
 
     /// Returns the fullest snapshots, if the fall from `top` to this revision only continues an earlier one. Revisions
     /// tell that too, in case the clock has jumped.
-    List<Snapshot> beforeAPause(Snapshot top, long end) {
+    List<Snapshot> findEarlierPeak(Snapshot top, long end) {
         var began = levels.get(1);
         var isClose = isWithin(began, STALE, top)
                 || top.revision() - began.revision() <= LONGEST_LEAD * (end - top.revision());
-        return (isClose && !hasPercent(last, MOST, peak()) && !hasPercent(top, NEARLY_ALL, peak()))
-                ? fullest()
+        return (isClose && !hasPercentOfKeys(last, MOST, peak()) && !hasPercentOfKeys(top, NEARLY_ALL, peak()))
+                ? fullestSnapshots()
                 : List.of();
     }
 
     /// The peak may be from a busy day long ago, so a stale one comes with the last snapshot that had nearly as many
     /// keys.
-    private List<Snapshot> fullest() {
+    private List<Snapshot> fullestSnapshots() {
         return isWithin(peak(), STALE, levels.get(1)) ? List.of(peak()) : List.of(peak(), levels.get(1));
     }
 
     /// Whether more than a few keys have gone since the peak.
     boolean hasShrunk() {
-        return !hasPercent(last, NEARLY_ALL, peak());
+        return !hasPercentOfKeys(last, NEARLY_ALL, peak());
     }
 
     /// Of the snapshots that are held for one loss, returns the newest that has nearly as many keys as any.
-    static Snapshot best(List<Snapshot> newestFirst) {
+    static Snapshot pickNewestFull(List<Snapshot> newestFirst) {
         return newestFirst.stream()
-                .filter(one -> newestFirst.stream().allMatch(other -> hasPercent(one, NEARLY_ALL, other)))
+                .filter(one -> newestFirst.stream().allMatch(other -> hasPercentOfKeys(one, NEARLY_ALL, other)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    static boolean hasPercent(Snapshot one, int percent, Snapshot of) {
-        return 100 * keys(one) >= percent * keys(of);
+    static boolean hasPercentOfKeys(Snapshot one, int percent, Snapshot of) {
+        return 100 * countUnleasedKeys(one) >= percent * countUnleasedKeys(of);
     }
 
     /// Keys with a lease come and go.
-    static long keys(Snapshot one) {
+    static long countUnleasedKeys(Snapshot one) {
         return one.keyCount()
                 .map(count -> count.unleased().orElse(count.keys()))
                 .orElse(0L);
     }
 
-    private static KeyCount count(Snapshot one) {
+    private static KeyCount keyCountOf(Snapshot one) {
         return one.keyCount().orElseThrow();
     }
 

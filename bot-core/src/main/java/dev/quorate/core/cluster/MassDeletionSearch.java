@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds a mass deletion with few requests. For each, even one with a limit, etcd 3.4 to 3.6 walks its index to the end
-/// of the range, and that member applies no write meanwhile. The search goes back in growing strides, and bisects only
-/// where it has found many more keys than there are now.
-final class KeySearch {
+/// Finds a mass deletion with few requests. For each, even one with a limit, etcd 3.4 to 3.6 walks its index to the
+/// end of the range, and that member applies no write meanwhile. The search goes back in growing strides, and bisects
+/// only where it has found many more keys than there are now.
+final class MassDeletionSearch {
     /// A busy machine walks this many keys in about 40 ms.
     static final long LARGEST_INDEX = 50_000;
 
@@ -39,7 +39,7 @@ final class KeySearch {
     private int pages;
     private boolean sawOrdinary;
 
-    KeySearch(KeyCount now, long compacted, KeyReader keys) {
+    MassDeletionSearch(KeyCount now, long compacted, KeyReader keys) {
         this.now = now;
         this.compacted = Math.max(0, compacted);
         this.keys = keys;
@@ -47,26 +47,26 @@ final class KeySearch {
         counts.put(now.revision(), now);
     }
 
-    KeyHistory history() {
+    KeyHistory searchHistory() {
         if (now.keys() > LARGEST_INDEX) {
             return new KeyHistory(now, compacted, Optional.empty());
         }
         var oldest = Math.max(Math.max(1, compacted), now.revision() - FURTHEST);
         // This one comes first, because after a deletion it shows how large the index is.
-        var _ = count(oldest);
+        var _ = countKeysAt(oldest);
         var stride = charge > LEAST_CHARGE ? LONG_STRIDE : STRIDE;
         for (var back = 1L; now.revision() - back > oldest; back *= stride) {
-            var _ = count(now.revision() - back);
+            var _ = countKeysAt(now.revision() - back);
         }
-        var fall = lastInBulk().or(() -> gradually().filter(_ -> !sawOrdinary));
+        var fall = findLastBulkDeletion().or(() -> findGradualLoss().filter(_ -> !sawOrdinary));
         return new KeyHistory(now, compacted, fall, hasNamespaces());
     }
 
-    private Optional<KeyFall> lastInBulk() {
+    private Optional<KeyFall> findLastBulkDeletion() {
         var low = now;
         for (var high : List.copyOf(counts.descendingMap().values())) {
             if (high.isHalvedAt(now)) {
-                var fall = inBulk(high, low);
+                var fall = findBulkDeletion(high, low);
                 if (fall.isPresent()) {
                     return fall;
                 }
@@ -77,26 +77,26 @@ final class KeySearch {
     }
 
     /// Leases may have ended before and after a deletion, so the search goes on at both sides of an ordinary step.
-    private Optional<KeyFall> inBulk(KeyCount high, KeyCount low) {
+    private Optional<KeyFall> findBulkDeletion(KeyCount high, KeyCount low) {
         if (!high.isHalvedAt(now) || 3 * (high.keys() - low.keys()) < high.keys()) {
             return Optional.empty();
         }
-        var step = crossing(high, low);
+        var step = bisect(high, low);
         return isDeletion(step)
-                ? Optional.of(new KeyFall(beginning(step), step.after(), true))
+                ? Optional.of(new KeyFall(findDeletionStart(step), step.after(), true))
                         .filter(fall -> fall.before().isHalvedAt(now))
-                : inBulk(step.after(), low).or(() -> inBulk(high, step.before()));
+                : findBulkDeletion(step.after(), low).or(() -> findBulkDeletion(high, step.before()));
     }
 
-    private KeyCount beginning(KeyFall step) {
+    private KeyCount findDeletionStart(KeyFall step) {
         var before = step.before();
         for (var requests = 1; requests < MOST_REQUESTS; requests++) {
             var later = before;
             var earlier = counts.headMap(later.revision(), false).descendingMap().values().stream()
                     .filter(count -> count.fellInBulkTo(later))
                     .findFirst()
-                    .or(() -> count(later.revision() - 1).filter(count -> count.fellInBulkTo(later)))
-                    .map(count -> crossing(count, later))
+                    .or(() -> countKeysAt(later.revision() - 1).filter(count -> count.fellInBulkTo(later)))
+                    .map(count -> bisect(count, later))
                     .filter(this::isDeletion);
             if (earlier.isEmpty()) {
                 break;
@@ -117,8 +117,8 @@ final class KeySearch {
         var next = Optional.of("\0");
         for (var read = 0; next.isPresent() && gone.size() < lost && mayReadPage(read); read++) {
             pages++;
-            var page =
-                    keys.gone(next.get(), step.before().revision(), step.after().revision());
+            var page = keys.readDeletedKeys(
+                    next.get(), step.before().revision(), step.after().revision());
             if (page.isEmpty()) {
                 compacted = Math.max(compacted, step.before().revision() + 1);
                 return false;
@@ -147,7 +147,7 @@ final class KeySearch {
     private boolean areOfDeletedNamespaces(Set<String> gone) {
         return hasNamespaces()
                 && gone.stream()
-                        .map(KubernetesKeys::namespaceOf)
+                        .map(KubernetesKeys::findNamespaceKey)
                         .distinct()
                         .allMatch(namespace -> namespace.isPresent() && !keys.exists(namespace.get()));
     }
@@ -156,7 +156,7 @@ final class KeySearch {
         return KubernetesKeys.DEFAULT_NAMESPACE.stream().anyMatch(keys::exists);
     }
 
-    private Optional<KeyFall> gradually() {
+    private Optional<KeyFall> findGradualLoss() {
         return counts.descendingMap().values().stream()
                 .max(Comparator.comparingLong(KeyCount::keys))
                 .filter(peak -> peak.isLostAt(now))
@@ -165,12 +165,12 @@ final class KeySearch {
 
     /// Returns two revisions at which the number of keys passes the middle between these counts. They are neighbors
     /// unless the counts are used up.
-    private KeyFall crossing(KeyCount from, KeyCount to) {
+    private KeyFall bisect(KeyCount from, KeyCount to) {
         var middle = (from.keys() + to.keys()) / 2;
         var high = from;
         var low = to;
         while (low.revision() - high.revision() > 1) {
-            var between = count((high.revision() + low.revision()) / 2);
+            var between = countKeysAt((high.revision() + low.revision()) / 2);
             if (between.isEmpty()) {
                 break;
             }
@@ -183,12 +183,12 @@ final class KeySearch {
         return new KeyFall(high, low);
     }
 
-    private Optional<KeyCount> count(long revision) {
+    private Optional<KeyCount> countKeysAt(long revision) {
         if (revision >= Math.max(1, compacted)
                 && revision < now.revision()
                 && !counts.containsKey(revision)
                 && counts.size() * charge < MOST_WALKED) {
-            var counted = keys.count(revision);
+            var counted = keys.countKeys(revision);
             counted.ifPresentOrElse(
                     number -> counts.put(revision, new KeyCount(revision, number)), () -> compacted = revision + 1);
             charge = Math.max(charge, counted.orElse(0));

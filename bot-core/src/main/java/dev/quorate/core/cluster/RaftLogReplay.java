@@ -12,8 +12,8 @@ import java.util.Set;
 /// - `databaseBytes`: the file of the member that sends; 0 if unknown
 /// - `logBytes`: the size of its log; 0 if unknown, or if it sends no log
 /// - `peakBytes`: an upper bound for the file that the replay makes
-public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
-    public static final LogReplay NONE = new LogReplay(0, 0, 0);
+public record RaftLogReplay(long databaseBytes, long logBytes, long peakBytes) {
+    public static final RaftLogReplay NONE = new RaftLogReplay(0, 0, 0);
 
     /// For people who let a member join by hand.
     private static final String WARNING = "The new member may replay the whole raft log, outgrow its quota and raise"
@@ -30,18 +30,18 @@ public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
     private static final int FILE_BYTES_PER_LOG_BYTE = 3;
 
     /// Returns the worst case for a member that joins on this host: any other member may lead by then.
-    public static LogReplay to(Address joiner, ClusterState seen) {
+    public static RaftLogReplay estimateForJoiner(Address joiner, ClusterState seen) {
         return seen.answered().stream()
                 .filter(view -> view.status().version().generation() == Generation.V3)
                 .map(view -> view.endpoint().address())
                 .filter(source -> !source.equals(joiner))
-                .map(source -> from(source, seen))
-                .max(Comparator.comparingLong(LogReplay::peakBytes))
+                .map(source -> estimateFromSource(source, seen))
+                .max(Comparator.comparingLong(RaftLogReplay::peakBytes))
                 .orElse(NONE);
     }
 
     /// Returns what the member on this host would send. It may be stopped.
-    public static LogReplay from(Address source, ClusterState seen) {
+    public static RaftLogReplay estimateFromSource(Address source, ClusterState seen) {
         var status = seen.findAnswerAt(source).map(EndpointView.Answered::status);
         var data = seen.data(source);
         var stored = data.flatMap(DataDirectory::database);
@@ -51,7 +51,7 @@ public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
         var entries = status.map(EndpointView.Status::appliedIndex)
                 .filter(index -> index > 0)
                 .or(() -> data.flatMap(DataDirectory::end).map(LogEnd::index));
-        if (entries.filter(count -> count - 1 > atLeast(SNAPSHOT_COUNT, "ETCD_SNAPSHOT_COUNT", source, seen))
+        if (entries.filter(count -> count - 1 > readSettingAtLeast(SNAPSHOT_COUNT, "ETCD_SNAPSHOT_COUNT", source, seen))
                 .isPresent()) {
             return NONE;
         }
@@ -60,22 +60,22 @@ public record LogReplay(long databaseBytes, long logBytes, long peakBytes) {
         var writes = Math.min(
                 entries.orElse(SNAPSHOT_COUNT),
                 status.map(EndpointView.Status::revision).orElse(Long.MAX_VALUE));
-        var request = atLeast(MemberQuota.LARGEST_REQUEST, "ETCD_MAX_REQUEST_BYTES", source, seen);
-        return new LogReplay(database, log.orElse(0L), FILE_BYTES_PER_LOG_BYTE * log.orElse(writes * request));
+        var request = readSettingAtLeast(MemberQuota.LARGEST_REQUEST, "ETCD_MAX_REQUEST_BYTES", source, seen);
+        return new RaftLogReplay(database, log.orElse(0L), FILE_BYTES_PER_LOG_BYTE * log.orElse(writes * request));
     }
 
     /// Whether the replay can raise NOSPACE where a copy of the database would not.
-    public boolean canOutgrow(long quota) {
+    public boolean canExceedQuota(long quota) {
         return databaseBytes < quota && MemberQuota.isNearlyFull(peakBytes, quota);
     }
 
     /// Returns the warning for a join by hand, if it applies.
     public static Optional<String> warningFor(Address joiner, ClusterState seen) {
-        var quota = MemberQuota.on(joiner, seen, Set.of()).bytes();
-        return Optional.of(WARNING).filter(_ -> to(joiner, seen).canOutgrow(quota));
+        var quota = MemberQuota.forHost(joiner, seen, Set.of()).bytes();
+        return Optional.of(WARNING).filter(_ -> estimateForJoiner(joiner, seen).canExceedQuota(quota));
     }
 
-    private static long atLeast(long usual, String variable, Address host, ClusterState seen) {
+    private static long readSettingAtLeast(long usual, String variable, Address host, ClusterState seen) {
         return seen.unit(host)
                 .flatMap(unit -> unit.setting(variable))
                 .filter(text -> text.matches("\\d{1,18}"))

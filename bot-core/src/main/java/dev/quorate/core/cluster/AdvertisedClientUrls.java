@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// What members advertise to clients. etcd checks none of it, and the bot never dials it.
-public record ClientUrls(ClusterState seen) {
+public record AdvertisedClientUrls(ClusterState seen) {
 
     /// Returns all that etcd lists for this member.
     public List<Url> advertisedBy(Member member) {
@@ -20,20 +20,20 @@ public record ClientUrls(ClusterState seen) {
 
     /// Leaves out the client URLs that lead to another member's host, as after a copy of its settings. With them, two
     /// members would seem to be on that host.
-    List<Member> withOwnOnly(List<Member> members) {
-        return members.stream().map(member -> withOwnOnly(member, members)).toList();
+    List<Member> dropForeignUrls(List<Member> members) {
+        return members.stream().map(member -> dropForeignUrls(member, members)).toList();
     }
 
-    private Member withOwnOnly(Member member, List<Member> members) {
+    private Member dropForeignUrls(Member member, List<Member> members) {
         var own = member.clientUrls().stream()
-                .filter(url -> !isOfAnother(url.address(), member, members))
+                .filter(url -> !isHostOfAnother(url.address(), member, members))
                 .toList();
         return own.equals(member.clientUrls())
                 ? member
                 : new Member(member.id(), member.name(), member.peerUrls(), own, member.learner());
     }
 
-    private boolean isOfAnother(Address host, Member member, List<Member> members) {
+    private boolean isHostOfAnother(Address host, Member member, List<Member> members) {
         return !member.hasPeerUrlAt(host)
                 && members.stream().anyMatch(other -> other.hasPeerUrlAt(host))
                 && !host.isLocal()

@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.HostView.DataDirectory;
 
 /// Compares a running cluster with data under another cluster id. Revisions say nothing here: a restore lets them jump
 /// or go back. What counts is which id came later.
-record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
-    Copies.Standing standing(HostView host, DataDirectory data, ClusterId id) {
+record ClusterIdComparison(ClusterState seen, ClusterHealth.Clear cluster) {
+    Copies.Standing compareData(HostView host, DataDirectory data, ClusterId id) {
         var lineage = seen.lineage();
         var isLacking = lineage.knows(id)
                 ? lineage.knows(cluster.id()) && !lineage.supersedes(cluster.id(), id)
@@ -18,7 +18,7 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
         }
         return data.database().filter(stored -> stored.revision() <= 1).isPresent()
                 ? new Copies.Covered()
-                : new Copies.Apart(why(id));
+                : new Copies.Apart(explainOtherId(id));
     }
 
     /// An unknown id is a stranger's, or that of a restore by hand. It counts only next to a cluster that came from
@@ -26,18 +26,18 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
     private boolean isBootstrappedAgain(HostView host) {
         return Lineage.foundedBy(host).filter(cluster.id()::equals).isPresent()
                 && (cluster.revision() == 1
-                        || seen.before().filter(this::hasLost).isPresent());
+                        || seen.before().filter(this::hasLostDataSince).isPresent());
     }
 
     /// Whether the cluster has less than it had at this observation, under whichever id that was.
-    boolean hasLost(Sighting then) {
+    boolean hasLostDataSince(Sighting then) {
         var lineage = seen.lineage();
         return then.cluster().equals(cluster.id())
                 ? Copy.of(then, lineage).isAheadOf(Copy.of(cluster, seen))
                 : lineage.had().contains(cluster.id()) && lineage.supersedes(then.cluster(), cluster.id());
     }
 
-    private String why(ClusterId id) {
+    private String explainOtherId(ClusterId id) {
         return "its data is of cluster " + id + ", while the healthy members answer as " + cluster.id()
                 + (seen.lineage().supersedes(id, cluster.id()) ? ", an earlier id" : "");
     }

@@ -14,23 +14,23 @@ import java.util.stream.Stream;
 ///
 /// A cluster that has lost its data is snapshotted like any other, and would push out the snapshots that matter. So
 /// the last one before a loss is held for good. Its revision and its keys are not enough: new data may overtake them.
-final class SnapshotLosses {
+final class DataLossFinder {
     /// A cluster that drains this often is a queue, and a hold for each time would fill the disk.
     private static final int MOST_GRADUAL = 5;
 
     private final Map<String, Snapshot> held = new HashMap<>();
-    private final List<KeyDecline> ended = new ArrayList<>();
+    private final List<KeyCountTrend> ended = new ArrayList<>();
     private final Set<Provenance.KeysLost> sinceBreak = new HashSet<>();
-    private Optional<KeyDecline> decline = Optional.empty();
+    private Optional<KeyCountTrend> decline = Optional.empty();
     private Optional<Snapshot> lastCounted = Optional.empty();
 
-    SnapshotLosses(List<Snapshot> oldestFirst) {
+    DataLossFinder(List<Snapshot> oldestFirst) {
         for (var at = 0; at < oldestFirst.size(); at++) {
             var one = oldestFirst.get(at);
             if (at > 0) {
-                noteBreak(oldestFirst.get(at - 1), one);
+                recordBreak(oldestFirst.get(at - 1), one);
             }
-            one.keyCount().ifPresent(count -> noteKeys(one, count));
+            one.keyCount().ifPresent(count -> recordKeyCount(one, count));
             if (one.provenance().held().isPresent()) {
                 one.provenance().keysLost().ifPresent(lost -> extendHold(one, lost));
                 endDecline();
@@ -40,25 +40,26 @@ final class SnapshotLosses {
     }
 
     /// Returns the snapshot with the hold that was found for it, if any.
-    Snapshot marked(Snapshot one) {
+    Snapshot withHold(Snapshot one) {
         return held.getOrDefault(one.fileName(), one);
     }
 
     /// The file names of those that stay until the number of keys has recovered. A peak stays for good if some
     /// keys had already gone before the snapshot that is held.
-    Set<String> neededForTheirKeys() {
+    Set<String> namesToKeep() {
         var unmatched = ended.stream()
-                .filter(one -> one.hasShrunk() || !KeyDecline.hasPercent(lastCounted.orElseThrow(), 100, one.peak()))
-                .map(KeyDecline::peak);
-        return Stream.concat(unmatched, decline.stream().flatMap(KeyDecline::needed))
+                .filter(one ->
+                        one.hasShrunk() || !KeyCountTrend.hasPercentOfKeys(lastCounted.orElseThrow(), 100, one.peak()))
+                .map(KeyCountTrend::peak);
+        return Stream.concat(unmatched, decline.stream().flatMap(KeyCountTrend::snapshotsToKeep))
                 .map(Snapshot::fileName)
                 .collect(Collectors.toSet());
     }
 
-    private void noteBreak(Snapshot before, Snapshot after) {
+    private void recordBreak(Snapshot before, Snapshot after) {
         findBreak(before, after).ifPresent(why -> {
             if (before.provenance().purpose() != Provenance.Purpose.BEFORE_RESTORE) {
-                hold(before, why, Optional.empty());
+                holdSnapshot(before, why, Optional.empty());
             }
             endDecline();
             sinceBreak.clear();
@@ -77,7 +78,7 @@ final class SnapshotLosses {
                 .filter(_ -> after.hasCorruptAlarm() && !before.hasCorruptAlarm());
     }
 
-    private void noteKeys(Snapshot one, KeyCount count) {
+    private void recordKeyCount(Snapshot one, KeyCount count) {
         var isInBulk = lastCounted
                 .flatMap(Snapshot::keyCount)
                 .filter(before -> before.fellInBulkTo(count))
@@ -88,11 +89,11 @@ final class SnapshotLosses {
             return;
         }
         var toHold = decline.filter(_ -> isInBulk || sinceBreak.size() < MOST_GRADUAL)
-                .map(known -> known.lostAt(count))
+                .map(known -> known.findSnapshotsToHold(count))
                 .orElse(List.of());
         var lost = new Provenance.KeysLost(one.revision(), one.at());
         for (var good : toHold) {
-            hold(
+            holdSnapshot(
                     good,
                     "the number of keys fell from "
                             + good.keyCount().orElseThrow().keys() + " to " + count.keys(),
@@ -100,18 +101,21 @@ final class SnapshotLosses {
             sinceBreak.add(lost);
             endDecline();
         }
-        decline.ifPresentOrElse(known -> known.add(one), () -> decline = Optional.of(new KeyDecline(one)));
+        decline.ifPresentOrElse(known -> known.addSnapshot(one), () -> decline = Optional.of(new KeyCountTrend(one)));
     }
 
     /// A new bot that could not see the off-site storage may have held only the end of a loss.
     private void extendHold(Snapshot one, Provenance.KeysLost lost) {
-        for (var good :
-                decline.map(known -> known.beforeAPause(one, lost.revision())).orElse(List.of())) {
-            hold(good, "most of its " + good.keyCount().orElseThrow().words() + " were deleted", Optional.of(lost));
+        for (var good : decline.map(known -> known.findEarlierPeak(one, lost.revision()))
+                .orElse(List.of())) {
+            holdSnapshot(
+                    good,
+                    "most of its " + good.keyCount().orElseThrow().describe() + " were deleted",
+                    Optional.of(lost));
         }
     }
 
-    private void hold(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {
+    private void holdSnapshot(Snapshot one, String why, Optional<Provenance.KeysLost> lost) {
         if (one.provenance().held().isEmpty()) {
             held.put(one.fileName(), one.with(one.provenance().heldBecause(why, lost)));
         }

@@ -7,10 +7,10 @@ import java.util.Optional;
 ///
 /// - `saved`: why each plan saved its snapshot
 /// - `restored`: the snapshot of the last restore
-public record SnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
-    public static final SnapshotUses NONE = new SnapshotUses(Map.of(), Optional.empty());
+public record RecordedSnapshotUses(Map<String, Provenance.Purpose> saved, Optional<String> restored) {
+    public static final RecordedSnapshotUses NONE = new RecordedSnapshotUses(Map.of(), Optional.empty());
 
-    public SnapshotUses {
+    public RecordedSnapshotUses {
         saved = Map.copyOf(saved);
     }
 }

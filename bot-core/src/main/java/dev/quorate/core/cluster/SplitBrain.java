@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 /// founded with its defaults have the same.
 ///
 /// - `sides`: the furthest first
-public record Split(List<Side> sides) {
+public record SplitBrain(List<Side> sides) {
 
     /// Hosts with one version of the data.
     ///
     /// - `source`: the one to rebuild from. That is the leader where it is among them, because it has every write
     /// - `answers`: of those that answer
     public record Side(List<Address> hosts, Address source, Optional<Copy> copy, List<Answered> answers) {
-        public boolean serves() {
+        public boolean isServing() {
             return answers.stream().anyMatch(Answered::isServing);
         }
 
@@ -37,11 +37,11 @@ public record Split(List<Side> sides) {
             return answers.stream()
                     .filter(Answered::isServing)
                     .findFirst()
-                    .map(Split::listedBy)
+                    .map(SplitBrain::membersListedBy)
                     .orElse(List.of());
         }
 
-        public String names() {
+        public String joinHosts() {
             return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
         }
 
@@ -57,28 +57,28 @@ public record Split(List<Side> sides) {
                                     : keys + "revision " + known.extent().revision())
                             + known.cluster().map(id -> ", cluster " + id).orElse(""))
                     .orElse("data that I could not read");
-            return names() + ": " + data
-                    + (serves() ? ", serves clients" : answers.isEmpty() ? ", is down" : ", has no quorum");
+            return joinHosts() + ": " + data
+                    + (isServing() ? ", serves clients" : answers.isEmpty() ? ", is down" : ", has no quorum");
         }
     }
 
-    public static Optional<Split> in(ClusterState seen) {
+    public static Optional<SplitBrain> detect(ClusterState seen) {
         var groups = switch (seen.health()) {
-            case ClusterHealth.Blind _ -> isDenied(seen) ? List.<Side>of() : byCluster(seen);
-            case ClusterHealth.Clear health -> byData(seen, health);
-            case ClusterHealth.NoQuorum _ -> stoppedAlone(seen);
+            case ClusterHealth.Blind _ -> isDenied(seen) ? List.<Side>of() : groupByCluster(seen);
+            case ClusterHealth.Clear health -> groupByData(seen, health);
+            case ClusterHealth.NoQuorum _ -> findStoppedSingles(seen);
         };
         return groups.size() < 2
                 ? Optional.empty()
-                : Optional.of(new Split(Copy.furthestFirst(withOtherLogs(groups, seen), Side::copy)));
+                : Optional.of(new SplitBrain(Copy.furthestFirst(addStoppedHosts(groups, seen), Side::copy)));
     }
 
-    public Optional<Side> sideOf(Address host) {
+    public Optional<Side> findSideOf(Address host) {
         return sides.stream().filter(side -> side.hosts().contains(host)).findFirst();
     }
 
     /// The sides that are worth keeping: those with data, or all if none has any.
-    public List<Side> candidates() {
+    public List<Side> sidesWorthKeeping() {
         var written = sides.stream()
                 .filter(side -> side.copy().isPresent() && !side.isEmpty())
                 .toList();
@@ -90,21 +90,21 @@ public record Split(List<Side> sides) {
     static boolean areDuplicates(Answered one, Answered other, ClusterState seen) {
         return one.status().memberId().equals(other.status().memberId())
                 && !one.endpoint().equals(other.endpoint())
-                && (!listedBy(one).equals(listedBy(other))
+                && (!membersListedBy(one).equals(membersListedBy(other))
                         || one.status().term() != other.status().term()
                         || Stream.of(one, other)
-                                        .flatMap(view -> machineOf(view, seen).stream())
+                                        .flatMap(view -> identifyMachine(view, seen).stream())
                                         .distinct()
                                         .count()
                                 == 2);
     }
 
     /// Cloned machines may share their machine id, but not their boot id.
-    private static Optional<String> machineOf(Answered view, ClusterState seen) {
+    private static Optional<String> identifyMachine(Answered view, ClusterState seen) {
         var host = view.endpoint().address();
         return seen.facts(host)
                 .filter(_ -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
-                        && logOn(host, seen)
+                        && walOn(host, seen)
                                 .filter(log -> log.member().equals(view.status().memberId()))
                                 .isPresent())
                 .map(facts -> facts.machineId() + " " + facts.bootId());
@@ -116,7 +116,7 @@ public record Split(List<Side> sides) {
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED);
     }
 
-    private static List<Side> byCluster(ClusterState seen) {
+    private static List<Side> groupByCluster(ClusterState seen) {
         var groups = new ArrayList<List<Answered>>();
         seen.answered().stream()
                 .sorted(Comparator.comparing(view -> !view.isServing()))
@@ -124,28 +124,29 @@ public record Split(List<Side> sides) {
                         .filter(group -> isSameCluster(group.getFirst(), view, seen))
                         .findFirst()
                         .ifPresentOrElse(group -> group.add(view), () -> groups.add(new ArrayList<>(List.of(view)))));
-        return groups.stream().map(group -> side(group, List.of(), seen)).toList();
+        return groups.stream().map(group -> buildSide(group, List.of(), seen)).toList();
     }
 
-    /// Members that serve belong together if they list the same members or follow the same leader. Either alone differs
-    /// for a moment in one cluster. One without a quorum belongs to a cluster that lists it.
+    /// Members that serve belong together if they list the same members or follow the same leader. Either alone
+    /// differs for a moment in one cluster. One without a quorum belongs to a cluster that lists it.
     private static boolean isSameCluster(Answered first, Answered other, ClusterState seen) {
         if (!first.status().clusterId().equals(other.status().clusterId())) {
             return false;
         }
         if (!other.isServing()) {
-            return !first.isServing() || ids(first).contains(other.status().memberId());
+            return !first.isServing()
+                    || listedMemberIds(first).contains(other.status().memberId());
         }
         return !areDuplicates(first, other, seen)
                 && (first.status().leader().equals(other.status().leader())
-                        || ids(first).equals(ids(other)));
+                        || listedMemberIds(first).equals(listedMemberIds(other)));
     }
 
-    private static List<Side> byData(ClusterState seen, ClusterHealth.Clear health) {
+    private static List<Side> groupByData(ClusterState seen, ClusterHealth.Clear health) {
         return DataComparison.of(seen, health) instanceof DataComparison.Different different
                         && different.majority().isEmpty()
                 ? different.groups().stream()
-                        .map(group -> side(
+                        .map(group -> buildSide(
                                 group.members().stream()
                                         .flatMap(member -> seen.answeringAs(member.id()).stream())
                                         .toList(),
@@ -156,9 +157,9 @@ public record Split(List<Side> sides) {
     }
 
     /// Without a quorum, a split shows only if every log is that of a cluster of one.
-    private static List<Side> stoppedAlone(ClusterState seen) {
+    private static List<Side> findStoppedSingles(ClusterState seen) {
         var hosts = seen.addresses().stream()
-                .filter(host -> logOn(host, seen).isPresent() && !seen.looksRetired(host))
+                .filter(host -> walOn(host, seen).isPresent() && !seen.seemsRetired(host))
                 .toList();
         var areAlone = hosts.stream()
                 .allMatch(host -> seen.data(host)
@@ -166,47 +167,48 @@ public record Split(List<Side> sides) {
                         .filter(stored -> stored.members().stream()
                                 .map(StoredMembers.One::id)
                                 .toList()
-                                .equals(List.of(logOn(host, seen).orElseThrow().member())))
+                                .equals(List.of(walOn(host, seen).orElseThrow().member())))
                         .isPresent());
         return areAlone
                 ? hosts.stream()
-                        .map(host -> side(List.of(), List.of(host), seen))
+                        .map(host -> buildSide(List.of(), List.of(host), seen))
                         .toList()
                 : List.of();
     }
 
     /// Any other log belongs to the one side that misses its member, or else is a side of its own.
-    private static List<Side> withOtherLogs(List<Side> groups, ClusterState seen) {
+    private static List<Side> addStoppedHosts(List<Side> groups, ClusterState seen) {
         var all = new ArrayList<>(groups);
         seen.addresses().stream()
                 .filter(host ->
-                        groups.stream().noneMatch(group -> group.hosts().contains(host)) && !seen.looksRetired(host))
-                .forEach(host -> logOn(host, seen).ifPresent(log -> {
-                    var missing = all.stream().filter(side -> misses(side, log)).toList();
+                        groups.stream().noneMatch(group -> group.hosts().contains(host)) && !seen.seemsRetired(host))
+                .forEach(host -> walOn(host, seen).ifPresent(log -> {
+                    var missing =
+                            all.stream().filter(side -> missesMember(side, log)).toList();
                     if (missing.size() == 1) {
                         var own = missing.getFirst();
                         all.set(
                                 all.indexOf(own),
-                                side(
+                                buildSide(
                                         own.answers(),
                                         Stream.concat(own.hosts().stream(), Stream.of(host))
                                                 .toList(),
                                         seen));
                     } else {
-                        all.add(side(List.of(), List.of(host), seen));
+                        all.add(buildSide(List.of(), List.of(host), seen));
                     }
                 }));
         return all;
     }
 
-    private static boolean misses(Side side, HostView.WalIdentity log) {
+    private static boolean missesMember(Side side, HostView.WalIdentity log) {
         return side.members().stream().anyMatch(member -> member.id().equals(log.member()))
                 && side.answers().stream()
                         .allMatch(view -> view.status().clusterId().equals(log.cluster())
                                 && !view.status().memberId().equals(log.member()));
     }
 
-    private static Side side(List<Answered> answers, List<Address> more, ClusterState seen) {
+    private static Side buildSide(List<Answered> answers, List<Address> more, ClusterState seen) {
         var hosts = Stream.concat(answers.stream().map(view -> view.endpoint().address()), more.stream())
                 .distinct()
                 .sorted()
@@ -219,15 +221,15 @@ public record Split(List<Side> sides) {
                 .orElseGet(() -> new Side(hosts, hosts.getFirst(), Copy.on(hosts.getFirst(), seen), answers));
     }
 
-    private static Optional<HostView.WalIdentity> logOn(Address host, ClusterState seen) {
+    private static Optional<HostView.WalIdentity> walOn(Address host, ClusterState seen) {
         return seen.wal(host);
     }
 
-    private static List<Member> listedBy(Answered view) {
+    private static List<Member> membersListedBy(Answered view) {
         return view.reading() instanceof EndpointView.Current current ? current.members() : List.of();
     }
 
-    private static List<MemberId> ids(Answered view) {
-        return listedBy(view).stream().map(Member::id).toList();
+    private static List<MemberId> listedMemberIds(Answered view) {
+        return membersListedBy(view).stream().map(Member::id).toList();
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.core.cluster;
 
-import static dev.quorate.core.cluster.StartSafety.recoverFrom;
-import static dev.quorate.core.cluster.StartSafety.unread;
-import static dev.quorate.core.cluster.StartSafety.unsafe;
+import static dev.quorate.core.cluster.StartSafety.adviseRecovery;
+import static dev.quorate.core.cluster.StartSafety.refuseStart;
+import static dev.quorate.core.cluster.StartSafety.reportUnreadData;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import java.util.List;
@@ -13,58 +13,59 @@ import java.util.stream.Stream;
 
 /// Who would vote after a start in a cluster without quorum, and with which data, as the hosts show it. Raft loses
 /// nothing as long as no voter has lost data, so this looks for the signs that one has.
-record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
+record ElectionSafety(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     /// One member's data. It `votes` if etcd runs or is being started there. It `forgot` if its data is known to be
     /// empty or an older copy.
     private record Voter(Address host, Copy copy, boolean votes, boolean forgot) {
-        String words() {
+        String describe() {
             return host + (forgot && copy.extent().revision() <= 1 ? " has no data" : " has " + copy.words());
         }
     }
 
     /// Returns why the election that follows the start could overwrite committed writes.
-    Optional<StartVerdict> againstElection() {
+    Optional<StartVerdict> checkElection() {
         var all = Copy.furthestFirst(
-                hosts().flatMap(host -> voter(host).stream()).toList(), voter -> Optional.of(voter.copy()));
+                relevantHosts().flatMap(host -> readVoter(host).stream()).toList(), voter -> Optional.of(voter.copy()));
         var own = all.stream()
                 .filter(voter -> voter.host().equals(start.host()))
                 .findFirst()
                 .orElseThrow();
         var voting = all.stream().filter(Voter::votes).toList();
-        return outvoted(own, all, voting)
-                .or(() -> overruled(own, all.getFirst(), voting))
-                .or(() -> restoredElsewhere(own))
-                .or(() -> unreadVoter(all))
-                .or(() -> bornLater(own, voting))
-                .or(() -> ofSecondHistory(own, all.getFirst()))
-                .or(() -> seenFurther(voting))
-                .or(() -> hiddenVoters(own, all, voting));
+        return checkOutvoted(own, all, voting)
+                .or(() -> checkOverruled(own, all.getFirst(), voting))
+                .or(() -> checkRestoredElsewhere(own))
+                .or(() -> checkUnreadVoters(all))
+                .or(() -> checkNewerVoters(own, voting))
+                .or(() -> checkSecondHistory(own, all.getFirst()))
+                .or(() -> checkLastSeenRevision(voting))
+                .or(() -> checkHiddenVoters(own, all, voting));
     }
 
     /// Returns why the member must not drop all others: one of them runs, or has more.
-    Optional<StartVerdict> againstLoneStart() {
+    Optional<StartVerdict> checkLoneStart() {
         var awake = seen.addresses().stream()
-                .filter(host -> !host.equals(start.host()) && (answers(host) || (hasLog(host) && isStarted(host))))
+                .filter(host -> !host.equals(start.host()) && (isAnswering(host) || (hasLog(host) && isStarted(host))))
                 .findFirst();
         if (awake.isPresent()) {
-            return unsafe(
+            return refuseStart(
                     "etcd runs on " + awake.get() + " again, and would disturb a cluster of one.",
                     Remedy.unlessDiagnosed(
                             "Ask `diagnose`, because that member's data may make the recovery needless."));
         }
         var others = Copy.furthestFirst(
-                hosts().filter(host -> !host.equals(start.host()) && hasLog(host))
+                relevantHosts()
+                        .filter(host -> !host.equals(start.host()) && hasLog(host))
                         .toList(),
                 host -> Copy.on(host, seen));
         var own = Copy.on(start.host(), seen);
         for (var other : others) {
             var theirs = Copy.on(other, seen);
             if (own.isEmpty() || theirs.isEmpty()) {
-                return unread(own.isEmpty() ? start.host() : other);
+                return reportUnreadData(own.isEmpty() ? start.host() : other);
             }
             if (theirs.get().isAheadOf(own.get())) {
-                return recoverFrom(
+                return adviseRecovery(
                         other,
                         start.host(),
                         other + " holds more than " + start.host() + ": "
@@ -72,32 +73,33 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                 + own.get().words() + ".");
             }
         }
-        return own.flatMap(this::behindItsBackup);
+        return own.flatMap(this::checkBehindOwnCopy);
     }
 
     /// The disk may have been emptied or rolled back since the plan copied it.
-    private Optional<StartVerdict> behindItsBackup(Copy own) {
+    private Optional<StartVerdict> checkBehindOwnCopy(Copy own) {
         return seen.aside().stream()
                 .filter(copy ->
                         copy.host().equals(start.host()) && start.backup().equals(Optional.of(copy.path())))
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(own))
                 .findFirst()
-                .flatMap(copy -> unsafe(
+                .flatMap(copy -> refuseStart(
                         "The data on " + start.host() + " has gone back to " + own.words() + ". Its backup in "
                                 + copy.path() + " has revision " + copy.revision() + ".",
                         Remedy.byHand("That puts the backup in its place. Then ask `diagnose`.")));
     }
 
     /// Returns another host on which etcd is started as the same member.
-    Optional<Address> startedWith(HostView.WalIdentity log) {
-        return hosts().filter(host -> !host.equals(start.host())
+    Optional<Address> findDuplicateMember(HostView.WalIdentity log) {
+        return relevantHosts()
+                .filter(host -> !host.equals(start.host())
                         && isStarted(host)
                         && seen.wal(host).equals(Optional.of(log)))
                 .findFirst();
     }
 
     /// Whether etcd has bootstrapped the member again in an emptied directory.
-    boolean hasBegunAnew(DataDirectory data) {
+    boolean hasBootstrappedAgain(DataDirectory data) {
         return (data.end().filter(end -> end.term() <= 1).isPresent() && !isNewlyRestored(data))
                 || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere())
                 || (data.database().isEmpty()
@@ -118,42 +120,43 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                         .isPresent());
     }
 
-    private Optional<StartVerdict> overruled(Voter own, Voter furthest, List<Voter> voting) {
+    private Optional<StartVerdict> checkOverruled(Voter own, Voter furthest, List<Voter> voting) {
         return voting.stream()
                 .filter(other -> other.copy().mayOverrule(own.copy()))
                 .findFirst()
-                .flatMap(other -> recoverFrom(
+                .flatMap(other -> adviseRecovery(
                         (furthest.copy().isAheadOf(own.copy()) ? furthest : own).host(),
                         own.host(),
-                        own.words() + ", but " + other.words() + ". An election could overwrite the rest."));
+                        own.describe() + ", but " + other.describe() + ". An election could overwrite the rest."));
     }
 
     /// While data grows there is a quorum that the bot cannot reach, and readings of different moments prove no lack.
-    private Optional<StartVerdict> outvoted(Voter own, List<Voter> all, List<Voter> voting) {
+    private Optional<StartVerdict> checkOutvoted(Voter own, List<Voter> all, List<Voter> voting) {
         for (var further : all) {
             var lacking = voting.stream()
                     .filter(voter -> voter.copy().lacksCommittedOf(further.copy()))
                     .toList();
             if (own.copy().mayOverrule(further.copy())
                     || (isMajority(lacking.size()) && Copies.growing(seen).isEmpty())) {
-                return recoverFrom(
+                return adviseRecovery(
                         (all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further).host(),
                         own.host(),
-                        further.words() + ", but "
+                        further.describe() + ", but "
                                 + (lacking.isEmpty() ? List.of(own) : lacking)
-                                        .stream().map(Voter::words).collect(Collectors.joining(", and "))
+                                        .stream().map(Voter::describe).collect(Collectors.joining(", and "))
                                 + ". A start could elect a leader that lacks the difference.");
             }
         }
         return Optional.empty();
     }
 
-    private Optional<StartVerdict> restoredElsewhere(Voter own) {
-        return hosts().filter(host -> Copy.on(host, seen)
+    private Optional<StartVerdict> checkRestoredElsewhere(Voter own) {
+        return relevantHosts()
+                .filter(host -> Copy.on(host, seen)
                         .filter(copy -> !own.copy().isEmpty() && own.copy().isOutdatedBy(copy))
                         .isPresent())
                 .findFirst()
-                .flatMap(host -> recoverFrom(
+                .flatMap(host -> adviseRecovery(
                         host,
                         own.host(),
                         "The data on " + own.host() + " is from before a restore, and " + host
@@ -162,9 +165,9 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     /// A member that forgot gives its vote to anybody. That matters if it and the unobserved hosts may have been the
     /// majority that acknowledged a write.
-    private Optional<StartVerdict> unreadVoter(List<Voter> read) {
-        var unread = hosts().filter(
-                        host -> read.stream().noneMatch(voter -> voter.host().equals(host)))
+    private Optional<StartVerdict> checkUnreadVoters(List<Voter> read) {
+        var unread = relevantHosts()
+                .filter(host -> read.stream().noneMatch(voter -> voter.host().equals(host)))
                 .filter(host -> isHidden(host) || hasOurLog(host))
                 .toList();
         var started = unread.stream().filter(this::isStarted).findFirst();
@@ -183,9 +186,9 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .count();
         return read.stream()
                 .filter(voter -> voter.votes() && voter.forgot())
-                .filter(_ -> !unread.isEmpty() && isMajority(voters() - witnesses))
+                .filter(_ -> !unread.isEmpty() && isMajority(voterCount() - witnesses))
                 .findFirst()
-                .flatMap(forgetful -> unsafe(
+                .flatMap(forgetful -> refuseStart(
                         forgetful.host() + " would vote with "
                                 + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
                                 + unread.getFirst() + " may hold the newest.",
@@ -194,11 +197,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                                 .map(HostView.UnitFacts::stopCommand)
                                                 .orElse("systemctl stop etcd")
                                         + "` on " + forgetful.host() + ".")
-                                .then("Then start etcd on " + start.host() + ".", BotCommand.start(start.host()))));
+                                .thenCommand(
+                                        "Then start etcd on " + start.host() + ".", BotCommand.start(start.host()))));
     }
 
     /// Members that began empty may have written more since than this host ever had.
-    private Optional<StartVerdict> bornLater(Voter own, List<Voter> voting) {
+    private Optional<StartVerdict> checkNewerVoters(Voter own, List<Voter> voting) {
 
         var others = voting.stream()
                 .filter(voter -> !voter.equals(own) && hasOurLog(voter.host()))
@@ -213,7 +217,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         // A recovery compares a member that starts after a majority with that majority, once it serves.
         var startsLast = start.kind() != StartRequest.Kind.REJOIN && isMajority(others.size());
         return isOlder && !startsLast
-                ? unsafe(
+                ? refuseStart(
                         "The data of all started members was created after the last write on " + own.host()
                                 + ". They may have begun empty.",
                         Remedy.diagnose().withCaution("Keep etcd stopped on " + own.host() + ", and delete nothing."))
@@ -222,13 +226,13 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     /// A member that joined after the other's last write would not be behind it. So this one began empty, and the
     /// other would overwrite the writes that it took since. A recovery keeps them, and says so.
-    private Optional<StartVerdict> ofSecondHistory(Voter own, Voter furthest) {
+    private Optional<StartVerdict> checkSecondHistory(Voter own, Voter furthest) {
         if (start.kind() != StartRequest.Kind.REJOIN
                 || !wasCreatedAfterLastWrite(own, furthest)
                 || !own.copy().lacksCommittedOf(furthest.copy())) {
             return Optional.empty();
         }
-        return recoverFrom(
+        return adviseRecovery(
                 furthest.host(),
                 own.host(),
                 "The data on " + own.host() + " was created after the last write on " + furthest.host()
@@ -242,14 +246,14 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     /// Applies only to a rejoin, because the card of a recovery already shows the revision that the bot has seen.
-    private Optional<StartVerdict> seenFurther(List<Voter> voting) {
+    private Optional<StartVerdict> checkLastSeenRevision(List<Voter> voting) {
         return seen.before()
                 .filter(then -> start.kind() == StartRequest.Kind.REJOIN
                         && then.cluster().equals(cluster))
                 .filter(then -> isMajority(voting.stream()
                         .filter(voter -> Copy.of(then, seen.lineage()).isAheadOf(voter.copy()))
                         .count()))
-                .flatMap(then -> unsafe(
+                .flatMap(then -> refuseStart(
                         "The cluster had revision " + then.revision()
                                 + ". A start would give a majority to members that have less.",
                         Remedy.byHand(
@@ -257,8 +261,9 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     /// An unobserved host may run an empty member. That matters while no visible voter has the furthest data.
-    private Optional<StartVerdict> hiddenVoters(Voter own, List<Voter> all, List<Voter> voting) {
-        var hidden = hosts().filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
+    private Optional<StartVerdict> checkHiddenVoters(Voter own, List<Voter> all, List<Voter> voting) {
+        var hidden = relevantHosts()
+                .filter(host -> seen.facts(host).isEmpty() && seen.mayListenAt(host))
                 .toList();
         if (start.kind() != StartRequest.Kind.REJOIN
                 || hidden.isEmpty()
@@ -272,30 +277,30 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         return all.stream()
                 .filter(further -> isMissed.test(further.copy()))
                 .findFirst()
-                .flatMap(further -> unsafe(
-                        further.words() + ", but " + own.words() + doubt,
-                        Remedy.ask("Start " + further.host() + " first.", BotCommand.start(further.host()))
-                                .then("Then start " + own.host() + ".", BotCommand.start(own.host()))))
+                .flatMap(further -> refuseStart(
+                        further.describe() + ", but " + own.describe() + doubt,
+                        Remedy.ofCommand("Start " + further.host() + " first.", BotCommand.start(further.host()))
+                                .thenCommand("Then start " + own.host() + ".", BotCommand.start(own.host()))))
                 .or(() -> seen.before()
                         .filter(then -> isMissed.test(Copy.of(then, seen.lineage())))
-                        .flatMap(then -> unsafe(
-                                "The cluster had revision " + then.revision() + ", but " + own.words() + doubt,
+                        .flatMap(then -> refuseStart(
+                                "The cluster had revision " + then.revision() + ", but " + own.describe() + doubt,
                                 Remedy.byHand(
                                         "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`."))));
     }
 
-    private Optional<Voter> voter(Address host) {
-        var copy = Copy.on(host, seen).filter(this::isOurs);
+    private Optional<Voter> readVoter(Address host) {
+        var copy = Copy.on(host, seen).filter(this::isOfThisCluster);
         if (copy.isEmpty()) {
-            return mayBootstrap(host) ? Optional.of(new Voter(host, nothing(), true, true)) : Optional.empty();
+            return mayBootstrap(host) ? Optional.of(new Voter(host, emptyCopy(), true, true)) : Optional.empty();
         }
 
         var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
                 || seen.data(host)
-                        .filter(data -> hasBegunAnew(data)
+                        .filter(data -> hasBootstrappedAgain(data)
                                 || data.times().filter(DataTimes::isOfACopy).isPresent())
                         .isPresent();
-        var votes = host.equals(start.host()) || answers(host) || isStarted(host);
+        var votes = host.equals(start.host()) || isAnswering(host) || isStarted(host);
         return Optional.of(new Voter(host, copy.get(), votes, forgot));
     }
 
@@ -309,7 +314,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         .isPresent();
     }
 
-    private Copy nothing() {
+    private Copy emptyCopy() {
         return new Copy(
                 Copy.Source.LOG,
                 Optional.of(cluster),
@@ -319,7 +324,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     /// Returns the hosts whose data counts. A recovery leaves out those that have retired, as its card does.
-    private Stream<Address> hosts() {
+    private Stream<Address> relevantHosts() {
         return seen.addresses().stream()
                 .filter(host -> host.equals(start.host())
                         || (!start.givenUp().contains(host)
@@ -330,11 +335,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         return seen.before()
                         .filter(then -> then.revision() > 1 && start.kind() == StartRequest.Kind.REJOIN)
                         .isPresent()
-                || hosts().flatMap(host -> Copy.on(host, seen).stream())
-                        .anyMatch(copy -> isOurs(copy) && copy.extent().revision() > 1);
+                || relevantHosts()
+                        .flatMap(host -> Copy.on(host, seen).stream())
+                        .anyMatch(copy -> isOfThisCluster(copy) && copy.extent().revision() > 1);
     }
 
-    private boolean isOurs(Copy copy) {
+    private boolean isOfThisCluster(Copy copy) {
         return copy.cluster().equals(Optional.of(cluster));
     }
 
@@ -356,7 +362,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         return hasLog(host) && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster));
     }
 
-    private boolean answers(Address host) {
+    private boolean isAnswering(Address host) {
         return !start.pending().stopped().contains(host)
                 && seen.findAnswerAt(host).isPresent();
     }
@@ -369,11 +375,11 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     private boolean isMajority(long votes) {
-        return 2 * votes > voters();
+        return 2 * votes > voterCount();
     }
 
     /// A plan that was made without a member list has counted the endpoints, and some of those may be former members.
-    private int voters() {
+    private int voterCount() {
         return Math.min(start.voters(), seen.voterHosts().size());
     }
 }

@@ -10,20 +10,20 @@ import java.util.Optional;
 /// - `offSite`: empty until the off-site storage has answered
 /// - `faults`: what is wrong now, each with its cause as a clause
 /// - `notesWritten`: grows when the bot learns more of a file, so that readers know when to list the folder again
-public record ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults, long notesWritten) {
-    public static final ScheduleState UNKNOWN = new ScheduleState(Optional.empty(), Map.of());
+public record SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults, long notesWritten) {
+    public static final SnapshotScheduleState UNKNOWN = new SnapshotScheduleState(Optional.empty(), Map.of());
 
-    public ScheduleState {
+    public SnapshotScheduleState {
         faults = Map.copyOf(faults);
     }
 
-    public ScheduleState(Optional<OffSite> offSite, Map<Fault, String> faults) {
+    public SnapshotScheduleState(Optional<OffSiteListing> offSite, Map<Fault, String> faults) {
         this(offSite, faults, 0);
     }
 
     /// What the off-site storage held when it last answered. Each path is a bare file name.
-    public record OffSite(String place, Instant at, List<Snapshot> copies) {
-        public OffSite {
+    public record OffSiteListing(String place, Instant at, List<Snapshot> copies) {
+        public OffSiteListing {
             copies = List.copyOf(copies);
         }
     }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Which hosts hold one version of the data.
-final class SplitTest {
+final class SplitBrainTest {
 
     /// Three endpoints answer as the first member, alone in its cluster.
     private static Scene answeringAsOne() {
@@ -27,9 +27,9 @@ final class SplitTest {
     }
 
     private static List<String> sides(Scene scene) {
-        return Split.in(scene.state()).stream()
+        return SplitBrain.detect(scene.state()).stream()
                 .flatMap(split -> split.sides().stream())
-                .map(Split.Side::names)
+                .map(SplitBrain.Side::joinHosts)
                 .toList();
     }
 
