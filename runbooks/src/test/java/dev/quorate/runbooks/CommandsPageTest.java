@@ -3,8 +3,8 @@ package dev.quorate.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Offer;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.plan.Phrase;
 import java.io.IOException;
@@ -32,24 +32,25 @@ final class CommandsPageTest {
                     PAGE, page.substring(0, page.indexOf(START)) + START + tables + page.substring(page.indexOf(END)));
         }
         assertThat(Files.readString(PAGE)).contains(START + tables + END);
-        assertThat(grammar.offers()).allMatch(offer -> tables.contains("`" + offer.usage() + "`"));
+        assertThat(grammar.forms()).allMatch(commandForm -> tables.contains("`" + commandForm.usage() + "`"));
     }
 
     private String table(String kind) {
-        return grammar.offers().stream()
-                .filter(offer -> offer.kind().equals(kind))
-                .map(offer -> "| `" + offer.usage() + "` | " + offer.summary() + " |\n")
+        return grammar.forms().stream()
+                .filter(commandForm -> commandForm.helpHeading().equals(kind))
+                .map(commandForm -> "| `" + commandForm.usage() + "` | " + commandForm.summary() + " |\n")
                 .collect(Collectors.joining("", "## " + kind + "\n\n| say | for |\n|---|---|\n", "\n"));
     }
 
     @Test
     void every_question_and_plan_can_be_a_button_and_no_vote_or_order() {
-        for (var offer : grammar.offers()) {
-            var command = filled(offer);
+        for (var commandForm : grammar.forms()) {
+            var command = filled(commandForm);
             assertThat(grammar.parse(command)).as(command).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
             assertThat(CommandButton.of(command).isEmpty())
                     .as(command)
-                    .isEqualTo(offer.kind().equals(DECISIONS) && !offer.head().equals("ack"));
+                    .isEqualTo(commandForm.helpHeading().equals(DECISIONS)
+                            && !commandForm.head().equals("ack"));
         }
         assertThat(Stream.of("please approve 7f3a", "quorate stop", "stop.", "/abort", "Stop", "logs " + "a".repeat(92))
                         .flatMap(text -> CommandButton.of(text).stream()))
@@ -58,8 +59,8 @@ final class CommandsPageTest {
                 .hasSize(75);
     }
 
-    private static String filled(Offer offer) {
-        return offer.sentence(offer.fields().stream()
+    private static String filled(CommandForm commandForm) {
+        return commandForm.toCommandText(commandForm.fields().stream()
                 .collect(Collectors.toMap(
                         field -> field.name(),
                         field -> field.kind() == Phrase.Kind.COMMAND

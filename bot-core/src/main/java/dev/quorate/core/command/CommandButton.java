@@ -26,16 +26,16 @@ public final class CommandButton {
     public static Optional<CommandButton> of(String command) {
         return command.length() <= LONGEST
                         && PLAIN.matcher(command).matches()
-                        && Words.of(command)
-                                .text()
+                        && CommandWords.of(command)
+                                .lowerCaseText()
                                 .transform(words -> Stream.of(words.split(" ", -1)))
-                                .noneMatch(BuiltIn::decides)
+                                .noneMatch(BuiltInCommands::isDecision)
                 ? Optional.of(new CommandButton(command))
                 : Optional.empty();
     }
 
     /// Returns a button for each of the commands that can have one.
-    public static List<CommandButton> each(List<String> commands) {
+    public static List<CommandButton> forCommands(List<String> commands) {
         return commands.stream()
                 .distinct()
                 .flatMap(command -> of(command).stream())

@@ -27,78 +27,82 @@ public final class Grammar {
     public static final String NOT_UNDERSTOOD = "I did not understand that.";
     private static final String ALL_COMMANDS = "Say `help` for all commands.";
 
-    private final List<Command> commands = new ArrayList<>();
+    private final List<CommandDefinition> commands = new ArrayList<>();
 
     public Grammar(List<Runbook> runbooks) {
-        runbooks.forEach(
-                runbook -> commands.add(new Command(runbook.phrase(), runbook.summary(), new Command.Asks(runbook))));
+        runbooks.forEach(runbook -> commands.add(new CommandDefinition(
+                runbook.phrase(), runbook.summary(), new CommandDefinition.PlanRequest(runbook))));
         Questions.all()
-                .forEach(question -> commands.add(
-                        new Command(question.phrase(), question.summary(), new Command.Inquires(question))));
-        commands.addAll(BuiltIn.ALL);
+                .forEach(question -> commands.add(new CommandDefinition(
+                        question.phrase(), question.summary(), new CommandDefinition.ClusterQuestion(question))));
+        commands.addAll(BuiltInCommands.ALL);
     }
 
     /// Parses a line. Never throws, whatever the input.
     public ParsedCommand parse(String line) {
-        var words = withOwnOn(Words.of(line));
-        var named = begun(words);
-        if (line.length() > Words.LONGEST) {
-            return no("Your message is longer than " + Words.LONGEST + " characters.", "Give a shorter reason.")
+        var words = keepCommandsOn(CommandWords.of(line));
+        var named = findCommand(words);
+        if (line.length() > CommandWords.LONGEST) {
+            return reject(
+                            "Your message is longer than " + CommandWords.LONGEST + " characters.",
+                            "Give a shorter reason.")
                     .asCommand(named.isPresent());
         }
-        var sourceless = withoutSource(words);
+        var sourceless = parseWithoutSource(words);
         if (sourceless.isPresent()) {
             return sourceless.get();
         }
         if (named.isEmpty()) {
-            return nearMiss(words);
+            return suggestCommand(words);
         }
         return words.fitsCharset() || hasBareReason(named.get(), words)
-                ? filled(named.get(), words)
-                : no(
+                ? parseArguments(named.get(), words)
+                : reject(
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
                         "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
     }
 
     /// Only an observation can tell what `recover cluster` or `restore cluster` should start from.
-    private static Optional<ParsedCommand> withoutSource(Words words) {
+    private static Optional<ParsedCommand> parseWithoutSource(CommandWords words) {
         return Stream.of(RecoverySource.Kind.values())
-                .filter(kind -> words.fitsCharset() && words.text().matches("(preview )?" + kind.words() + "( from)?"))
+                .filter(kind ->
+                        words.fitsCharset() && words.lowerCaseText().matches("(preview )?" + kind.words() + "( from)?"))
                 .findFirst()
-                .map(kind -> new ParsedCommand.Inquiry(new RecoverySource(kind), cluster(words), Optional.empty()));
+                .map(kind -> new ParsedCommand.ClusterQuestion(
+                        new RecoverySource(kind), namedCluster(words), Optional.empty()));
     }
 
     /// Returns the command that the line begins with.
-    Optional<Command> begun(String line) {
-        return begun(withOwnOn(Words.of(line)));
+    Optional<CommandDefinition> findCommand(String line) {
+        return findCommand(keepCommandsOn(CommandWords.of(line)));
     }
 
-    private Optional<Command> begun(Words words) {
+    private Optional<CommandDefinition> findCommand(CommandWords words) {
         return commands.stream()
                 .filter(command -> startsWith(words, command.head()))
                 .findFirst();
     }
 
     /// Returns the line without the typos in its command's leading words.
-    Optional<String> corrected(String line) {
-        var words = withOwnOn(Words.of(line));
-        return begun(words)
-                .or(() -> Suggestion.meant(words.words(), commands))
+    Optional<String> correctTypos(String line) {
+        var words = keepCommandsOn(CommandWords.of(line));
+        return findCommand(words)
+                .or(() -> TypoMatcher.findCommand(words.words(), commands))
                 .map(command -> words.withHead(command.head()));
     }
 
     /// In `mount disk on X` the `on` belongs to the command, and X is no cluster.
-    private Words withOwnOn(Words words) {
-        var said = " " + words.text() + " on";
+    private CommandWords keepCommandsOn(CommandWords words) {
+        var said = " " + words.lowerCaseText() + " on";
         return commands.stream().anyMatch(command -> said.endsWith(" " + command.head()))
                 ? words.withoutClusterClause()
                 : words;
     }
 
     /// Whether a whole request for a plan is followed by a sentence. That is refused too, with the words to say.
-    private static boolean hasBareReason(Command command, Words words) {
+    private static boolean hasBareReason(CommandDefinition command, CommandWords words) {
         var parts = command.phrase().parts();
-        return command.meaning() instanceof Command.Asks
+        return command.meaning() instanceof CommandDefinition.PlanRequest
                 && parts.stream().noneMatch(Phrase.Clause.class::isInstance)
                 && words.words().size() >= parts.size() + 2
                 && words.words().subList(0, parts.size()).stream().allMatch(Address::isValid);
@@ -114,7 +118,7 @@ public final class Grammar {
                 .toList();
         return shown.isEmpty()
                 ? "There is no command `" + asked + "`. "
-                        + Suggestion.meant(List.of(asked.split(" ", -1)), commands)
+                        + TypoMatcher.findCommand(List.of(asked.split(" ", -1)), commands)
                                 .map(Grammar::didYouMean)
                                 .orElse(ALL_COMMANDS)
                 : HelpText.of(shown, asked.isEmpty());
@@ -124,106 +128,111 @@ public final class Grammar {
     public List<String> complete(String typed) {
         var text = String.join(" ", typed.stripLeading().split("\\s+", -1)).toLowerCase(Locale.ROOT);
         return commands.stream()
-                .map(Command::head)
+                .map(CommandDefinition::head)
                 .filter(head -> head.startsWith(text))
                 .sorted()
                 .toList();
     }
 
     /// All commands, in the order of help.
-    public List<Offer> offers() {
-        return commands.stream().map(Offer::new).toList();
+    public List<CommandForm> forms() {
+        return commands.stream().map(CommandForm::new).toList();
     }
 
-    private static boolean startsWith(Words words, String head) {
-        return (words.text() + " ").startsWith(head + " ");
+    private static boolean startsWith(CommandWords words, String head) {
+        return (words.lowerCaseText() + " ").startsWith(head + " ");
     }
 
-    private ParsedCommand filled(Command command, Words words) {
-        var rest = words.without(command.head().split(" ", -1).length);
+    private ParsedCommand parseArguments(CommandDefinition command, CommandWords words) {
+        var rest = words.dropFirst(command.head().split(" ", -1).length);
         return switch (command.meaning()) {
-            case Command.Questions(var kind) when kind == ParsedCommand.Kind.UPGRADE -> upgrade(command, rest);
-            case Command.Questions(var kind)
-            when rest.words().size() > 1 && kind != ParsedCommand.Kind.HELP -> tooMany(command);
-            case Command.Questions(var kind) when !rest.words().isEmpty() && takesNothing(command) -> tooMany(command);
-            case Command.Questions(var kind) ->
-                new ParsedCommand.Question(kind, cluster(rest), String.join(" ", rest.words()));
-            case Command.Orders(var order) ->
+            case CommandDefinition.BotQuestion(var kind)
+            when kind == ParsedCommand.QuestionKind.UPGRADE -> parseUpgrade(command, rest);
+            case CommandDefinition.BotQuestion(var kind)
+            when rest.words().size() > 1 && kind != ParsedCommand.QuestionKind.HELP -> rejectExtraWords(command);
+            case CommandDefinition.BotQuestion(var kind)
+            when !rest.words().isEmpty() && takesNothing(command) -> rejectExtraWords(command);
+            case CommandDefinition.BotQuestion(var kind) ->
+                new ParsedCommand.BotQuestion(kind, namedCluster(rest), String.join(" ", rest.words()));
+            case CommandDefinition.RunControl(var runAction) ->
                 rest.words().isEmpty()
-                        ? new ParsedCommand.Control(order, Optional.empty(), cluster(rest))
-                        : onPlan(
+                        ? new ParsedCommand.RunControl(runAction, Optional.empty(), namedCluster(rest))
+                        : parsePlanId(
                                 command,
                                 rest,
-                                plan -> new ParsedCommand.Control(order, Optional.of(plan), cluster(rest)));
-            case Command.Inquires(var question) -> inquiry(command, question, rest);
-            case Command.Rechecks _ -> onPlan(command, rest, ParsedCommand.Recheck::new);
-            case Command.Previews _ -> preview(rest);
-            case Command.Quiets _ -> QuietWords.parse(rest);
-            case Command.Acks _ -> AckWords.parse(rest);
-            case Command.Approves _ ->
-                onPlan(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), cluster(rest)));
-            case Command.Withdraws _ -> onPlan(command, rest, ParsedCommand.Withdraw::new);
-            case Command.Denies _ ->
-                onPlan(
+                                plan -> new ParsedCommand.RunControl(runAction, Optional.of(plan), namedCluster(rest)));
+            case CommandDefinition.ClusterQuestion(var question) -> parseQuestion(command, question, rest);
+            case CommandDefinition.Recheck _ -> parsePlanId(command, rest, ParsedCommand.Recheck::new);
+            case CommandDefinition.Preview _ -> parsePreview(rest);
+            case CommandDefinition.Quiet _ -> QuietParser.parse(rest);
+            case CommandDefinition.Ack _ -> AckParser.parse(rest);
+            case CommandDefinition.Approve _ ->
+                parsePlanId(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), namedCluster(rest)));
+            case CommandDefinition.Withdraw _ -> parsePlanId(command, rest, ParsedCommand.Withdraw::new);
+            case CommandDefinition.Deny _ ->
+                parsePlanId(
                         command,
                         rest,
                         plan -> rest.reason()
                                 .<ParsedCommand>map(reason -> new ParsedCommand.Deny(plan, reason))
-                                .orElseGet(
-                                        () -> no("A denial needs a reason.", "Say `deny " + plan + " because ...`.")));
-            case Command.Asks(var runbook) -> wanted(command, runbook, rest);
+                                .orElseGet(() ->
+                                        reject("A denial needs a reason.", "Say `deny " + plan + " because ...`.")));
+            case CommandDefinition.PlanRequest(var runbook) -> parsePlanRequest(command, runbook, rest);
         };
     }
 
     /// Also accepts `diagnose member X`.
-    private ParsedCommand inquiry(Command command, Question question, Words rest) {
+    private ParsedCommand parseQuestion(CommandDefinition command, Question question, CommandWords rest) {
         var said = rest.words().stream().dropWhile("member"::equalsIgnoreCase).toList();
         if (said.size() > 1 || (!rest.words().isEmpty() && takesNothing(command))) {
-            return tooMany(command);
+            return rejectExtraWords(command);
         }
         return said.isEmpty() && command.phrase().parts().getLast() instanceof Phrase.Slot slot && !slot.optional()
-                ? missing(command)
-                : new ParsedCommand.Inquiry(
-                        question, cluster(rest), said.stream().findFirst().map(Target::new));
+                ? rejectIncomplete(command)
+                : new ParsedCommand.ClusterQuestion(
+                        question, namedCluster(rest), said.stream().findFirst().map(Target::new));
     }
 
     /// Also accepts `check upgrade to etcd 3.6`.
-    private ParsedCommand upgrade(Command command, Words rest) {
+    private ParsedCommand parseUpgrade(CommandDefinition command, CommandWords rest) {
         var said = rest.words().stream()
                 .filter(word -> !word.equalsIgnoreCase("to") && !word.equalsIgnoreCase("etcd"))
                 .toList();
         return switch (said.size()) {
-            case 0 -> missing(command);
-            case 1 -> new ParsedCommand.Question(ParsedCommand.Kind.UPGRADE, cluster(rest), said.getFirst());
-            default -> tooMany(command);
+            case 0 -> rejectIncomplete(command);
+            case 1 ->
+                new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.UPGRADE, namedCluster(rest), said.getFirst());
+            default -> rejectExtraWords(command);
         };
     }
 
-    private static boolean takesNothing(Command command) {
+    private static boolean takesNothing(CommandDefinition command) {
         return command.phrase().parts().stream().noneMatch(Phrase.Slot.class::isInstance);
     }
 
-    private ParsedCommand preview(Words rest) {
+    private ParsedCommand parsePreview(CommandWords rest) {
         if (rest.words().isEmpty()) {
-            return no(
+            return reject(
                     "Which plan? There is nothing to preview.",
                     "Put its command after `preview`, as in `preview "
                             + commands.getFirst().phrase().usage() + "`.");
         }
         var inner = commands.stream()
-                .filter(command -> command.meaning() instanceof Command.Asks && startsWith(rest, command.head()))
+                .filter(command ->
+                        command.meaning() instanceof CommandDefinition.PlanRequest && startsWith(rest, command.head()))
                 .findFirst();
         if (inner.isEmpty()) {
-            return no("Only commands that ask for a plan can be previewed.", ALL_COMMANDS);
+            return reject("Only commands that ask for a plan can be previewed.", ALL_COMMANDS);
         }
-        return switch (filled(inner.get(), rest)) {
-            case ParsedCommand.Wanted wanted ->
-                new ParsedCommand.Wanted(wanted.runbook(), wanted.cluster(), wanted.slots(), wanted.reason(), true);
+        return switch (parseArguments(inner.get(), rest)) {
+            case ParsedCommand.PlanRequest planRequest ->
+                new ParsedCommand.PlanRequest(
+                        planRequest.runbook(), planRequest.cluster(), planRequest.slots(), planRequest.reason(), true);
             case ParsedCommand other -> other;
         };
     }
 
-    private ParsedCommand wanted(Command command, Runbook runbook, Words rest) {
+    private ParsedCommand parsePlanRequest(CommandDefinition command, Runbook runbook, CommandWords rest) {
         var left = new ArrayList<>(rest.words());
         Map<String, Ask.Argument> slots = new HashMap<>();
         var parts = command.phrase().parts();
@@ -232,20 +241,20 @@ public final class Grammar {
                 if (part instanceof Phrase.Clause) {
                     break;
                 }
-                return missing(command);
+                return rejectIncomplete(command);
             }
             var word = left.removeFirst();
             switch (part) {
                 case Phrase.Clause(var fixed, var slot) -> {
                     if (!word.equalsIgnoreCase(fixed) || left.isEmpty()) {
-                        return missing(command);
+                        return rejectIncomplete(command);
                     }
-                    slots.put(slot.name(), members(left));
+                    slots.put(slot.name(), toMembers(left));
                     left.clear();
                 }
                 case Phrase.Word(var fixed) -> {
                     if (!word.equalsIgnoreCase(fixed)) {
-                        return missing(command);
+                        return rejectIncomplete(command);
                     }
                 }
                 case Phrase.Slot(var name, var kind, _)
@@ -254,25 +263,25 @@ public final class Grammar {
                     while (!left.isEmpty() && !beginsClause(command, left.getFirst())) {
                         listed.add(left.removeFirst());
                     }
-                    slots.put(name, members(listed));
+                    slots.put(name, toMembers(listed));
                 }
-                case Phrase.Slot(var name, var kind, _) -> slots.put(name, argument(kind, word));
+                case Phrase.Slot(var name, var kind, _) -> slots.put(name, toArgument(kind, word));
             }
         }
         return left.isEmpty()
-                ? new ParsedCommand.Wanted(runbook.name(), cluster(rest), slots, rest.reason(), false)
-                : withReason(command, rest, left);
+                ? new ParsedCommand.PlanRequest(runbook.name(), namedCluster(rest), slots, rest.reason(), false)
+                : suggestBecause(command, rest, left);
     }
 
-    private static boolean beginsClause(Command command, String word) {
+    private static boolean beginsClause(CommandDefinition command, String word) {
         return command.phrase().parts().getLast() instanceof Phrase.Clause clause
                 && clause.word().equalsIgnoreCase(word);
     }
 
     /// Suggests `because`, since extra words after a complete command are most likely its reason.
-    private ParsedCommand withReason(Command command, Words rest, List<String> more) {
+    private ParsedCommand suggestBecause(CommandDefinition command, CommandWords rest, List<String> more) {
         if (more.size() < 2 || rest.reason().isPresent()) {
-            return tooMany(command);
+            return rejectExtraWords(command);
         }
         var words = new ArrayList<>(List.of(command.head()));
         words.addAll(rest.words().subList(0, rest.words().size() - more.size()));
@@ -286,7 +295,7 @@ public final class Grammar {
     }
 
     /// Returns the slots of a command that the bot advises: its object fills the first, and its clause the second.
-    public static Map<String, Ask.Argument> slots(Phrase phrase, BotCommand command) {
+    public static Map<String, Ask.Argument> fillSlots(Phrase phrase, BotCommand command) {
         var values = Stream.of(command.object(), command.clause())
                 .filter(value -> !value.isEmpty())
                 .iterator();
@@ -298,14 +307,14 @@ public final class Grammar {
                 slots.put(
                         name,
                         kind == Phrase.Kind.MEMBERS
-                                ? members(List.of(values.next().split(",", -1)))
-                                : argument(kind, values.next()));
+                                ? toMembers(List.of(values.next().split(",", -1)))
+                                : toArgument(kind, values.next()));
             }
         }
         return slots;
     }
 
-    private static Ask.Argument argument(Phrase.Kind kind, String word) {
+    private static Ask.Argument toArgument(Phrase.Kind kind, String word) {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
             case NAME, SNAPSHOT -> new Ask.ForName(word);
@@ -314,69 +323,71 @@ public final class Grammar {
         };
     }
 
-    private static Ask.Argument members(List<String> words) {
+    private static Ask.Argument toMembers(List<String> words) {
         return new Ask.ForMembers(words.stream().map(Target::new).toList());
     }
 
-    private ParsedCommand onPlan(Command command, Words rest, Function<String, ParsedCommand> made) {
+    private ParsedCommand parsePlanId(
+            CommandDefinition command, CommandWords rest, Function<String, ParsedCommand> made) {
         if (rest.words().isEmpty()) {
-            return missing(command);
+            return rejectIncomplete(command);
         }
         if (rest.words().size() > 1) {
-            return tooMany(command);
+            return rejectExtraWords(command);
         }
         var plan = rest.words().getFirst().toLowerCase(Locale.ROOT);
         var hex = plan.chars().allMatch(c -> Character.digit(c, 16) >= 0);
         return hex && plan.length() >= Digest.SHORTEST
                 ? made.apply(plan)
-                : no(
+                : reject(
                         "`" + plan + "` is not the id of a plan. `" + command.head() + "` is only for my plans.",
                         "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
     }
 
-    private static Optional<ClusterName> cluster(Words words) {
+    private static Optional<ClusterName> namedCluster(CommandWords words) {
         return words.cluster().map(ClusterName::new);
     }
 
-    private ParsedCommand missing(Command command) {
-        return no(
+    private ParsedCommand rejectIncomplete(CommandDefinition command) {
+        return reject(
                 "`" + command.head() + "` is not complete.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
-    private ParsedCommand tooMany(Command command) {
-        return no(
+    private ParsedCommand rejectExtraWords(CommandDefinition command) {
+        return reject(
                 "There is more after `" + command.head() + "` than I understand.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
     /// Suggests the whole command that a typo stands for. It quotes no other text, which may hold a secret.
     /// A mistyped order counts as a command: nobody is to wait in vain for the run to stop.
-    private ParsedCommand.NotUnderstood nearMiss(Words words) {
-        var meant = Suggestion.meant(words.words(), commands);
+    private ParsedCommand.NotUnderstood suggestCommand(CommandWords words) {
+        var meant = TypoMatcher.findCommand(words.words(), commands);
         if (meant.isEmpty()) {
-            return no(NOT_UNDERSTOOD, FIRST_STEPS).asCommand(false);
+            return reject(NOT_UNDERSTOOD, FIRST_STEPS).asCommand(false);
         }
         var command = meant.get();
         var whole = words.withHead(command.head());
-        var isOrder =
-                command.meaning() instanceof Command.Orders && words.words().size() == 1 && words.fitsCharset();
-        if (begun(whole).isPresent() && !(parse(whole) instanceof ParsedCommand.NotUnderstood)) {
+        var isOrder = command.meaning() instanceof CommandDefinition.RunControl
+                && words.words().size() == 1
+                && words.fitsCharset();
+        if (findCommand(whole).isPresent() && !(parse(whole) instanceof ParsedCommand.NotUnderstood)) {
             var guess = "Did you mean `" + whole.replace('`', '\'') + "`?";
             return ParsedCommand.NotUnderstood.of(NOT_UNDERSTOOD, guess, List.of(whole))
                     .asCommand(isOrder);
         }
-        return no(
+        return reject(
                         NOT_UNDERSTOOD,
                         words.words().size() <= command.phrase().parts().size() ? didYouMean(command) : ALL_COMMANDS)
                 .asCommand(false);
     }
 
-    private static String didYouMean(Command command) {
+    private static String didYouMean(CommandDefinition command) {
         return "Did you mean `" + command.phrase().usage() + "`?";
     }
 
-    private static ParsedCommand.NotUnderstood no(String why, String instead) {
+    private static ParsedCommand.NotUnderstood reject(String why, String instead) {
         return ParsedCommand.NotUnderstood.of(why, instead, List.of());
     }
 }

@@ -6,14 +6,15 @@ import java.util.Locale;
 
 /// Commands as lines of help, under a heading for each kind.
 final class HelpText {
-    static final List<String> KINDS = List.of(Command.QUESTIONS, Command.PLANS, Command.DECISIONS);
+    static final List<String> KINDS =
+            List.of(CommandDefinition.QUESTIONS, CommandDefinition.PLANS, CommandDefinition.DECISIONS);
 
     /// The whole list must fit one message of Discord, so its few long commands push their summaries aside.
     private static final int WIDEST = 17;
 
     private HelpText() {}
 
-    static String of(List<Command> shown, boolean withHeadings) {
+    static String of(List<CommandDefinition> shown, boolean withHeadings) {
         var width = shown.stream()
                 .mapToInt(command -> command.phrase().usage().length())
                 .max()
@@ -25,17 +26,17 @@ final class HelpText {
                 lines.add(kind + ":");
             }
             shown.stream()
-                    .filter(command -> command.kind().equals(kind))
+                    .filter(command -> command.helpHeading().equals(kind))
                     .forEach(command -> lines.add(String.format(
                             Locale.ROOT,
                             "%-" + padded + "s  %s",
                             command.phrase().usage(),
                             command.summary())));
         }
-        if (shown.stream().anyMatch(Command::namesMember)) {
+        if (shown.stream().anyMatch(CommandDefinition::namesMember)) {
             lines.add("X is an IP address, a host name, a member's name or its hex id.");
         }
-        if (shown.stream().anyMatch(command -> command.meaning() instanceof Command.Asks)) {
+        if (shown.stream().anyMatch(command -> command.meaning() instanceof CommandDefinition.PlanRequest)) {
             lines.add("Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
                     + " why.");
         }

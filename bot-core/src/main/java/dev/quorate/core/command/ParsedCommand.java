@@ -13,11 +13,11 @@ import java.util.Set;
 /// What a person's words mean.
 public sealed interface ParsedCommand {
     /// A question: answered at once, changes nothing.
-    record Question(Kind kind, Optional<ClusterName> cluster, String word) implements ParsedCommand {}
+    record BotQuestion(QuestionKind kind, Optional<ClusterName> cluster, String word) implements ParsedCommand {}
 
     /// `word` of a Question is the command to explain for HELP, the run or plan for STATUS and BRIEF, the
     /// version for UPGRADE, empty otherwise.
-    enum Kind {
+    enum QuestionKind {
         HELP,
 
         STATUS,
@@ -31,18 +31,19 @@ public sealed interface ParsedCommand {
     }
 
     /// A question that is answered from an observation of the cluster.
-    record Inquiry(dev.quorate.core.finding.Question question, Optional<ClusterName> cluster, Optional<Target> member)
+    record ClusterQuestion(
+            dev.quorate.core.finding.Question question, Optional<ClusterName> cluster, Optional<Target> member)
             implements ParsedCommand {}
 
     /// A request for a plan. With `preview` the plan is only shown, and nobody is asked to approve it.
-    record Wanted(
+    record PlanRequest(
             String runbook,
             Optional<ClusterName> cluster,
             Map<String, Ask.Argument> slots,
             Optional<String> reason,
             boolean preview)
             implements ParsedCommand {
-        public Wanted {
+        public PlanRequest {
             slots = Map.copyOf(slots);
         }
     }
@@ -69,9 +70,9 @@ public sealed interface ParsedCommand {
     }
 
     /// An order to the current run. `plan` is present if the user named one.
-    record Control(Order order, Optional<String> plan, Optional<ClusterName> cluster) implements ParsedCommand {}
+    record RunControl(RunAction order, Optional<String> plan, Optional<ClusterName> cluster) implements ParsedCommand {}
 
-    enum Order {
+    enum RunAction {
         STOP,
         RESUME,
         RETRY,
@@ -98,14 +99,15 @@ public sealed interface ParsedCommand {
         }
 
         static NotUnderstood of(String why, String instead, List<String> commands) {
-            return new NotUnderstood(new Refusal("I did nothing.", why, instead), true, CommandButton.each(commands));
+            return new NotUnderstood(
+                    new Refusal("I did nothing.", why, instead), true, CommandButton.forCommands(commands));
         }
 
         NotUnderstood asCommand(boolean isCommand) {
             return new NotUnderstood(refusal, isCommand, buttons);
         }
 
-        NotUnderstood adding(String sentence) {
+        NotUnderstood appendReason(String sentence) {
             return new NotUnderstood(
                     new Refusal(refusal.what(), refusal.why() + " " + sentence, refusal.instead()), command, buttons);
         }

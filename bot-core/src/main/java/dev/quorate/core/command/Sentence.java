@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// - `typed`: the clauses in the words that were typed, without politeness and with `@` for a host
 /// - `hosts`: in the order of their first mention; `@0` is the first
-record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, Optional<ClusterName> cluster) {
+record Sentence(List<String> clauses, List<String> typed, List<HostMention> hosts, Optional<ClusterName> cluster) {
     /// The start of a typed clause, up to where the verb of an order or a request stands.
     static final String ORDER =
             "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
@@ -79,49 +79,49 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
     ///
     /// - `word`: how a command names it
     /// - `known`: the configured hosts that it can mean; none if it only looks like a host
-    record Mention(String word, List<Known.Host> known) {
-        boolean isSame(Mention other) {
+    record HostMention(String word, List<KnownNames.Host> known) {
+        boolean isSame(HostMention other) {
             return word.equals(other.word) || (!known.isEmpty() && known.equals(other.known));
         }
     }
 
-    static Sentence of(String text, Known all) {
+    static Sentence of(String text, KnownNames all) {
         var plain = text.toLowerCase(Locale.ROOT)
                 .replaceAll("(?<=\\d)['\u2019]s\\b", "")
                 .replaceAll("(?<=\\p{L})['\u2018\u2019\u02bc`\u00b4](?=\\p{L})", "");
-        var named = words(plain)
-                .flatMap(word -> all.cluster(word).stream())
+        var named = splitWords(plain)
+                .flatMap(word -> all.findCluster(word).stream())
                 .distinct()
                 .toList();
         var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
-        var known = cluster.map(all::within).orElse(all);
+        var known = cluster.map(all::limitTo).orElse(all);
         plain = NUMBERED.matcher(plain)
-                .replaceAll(found -> numbered(found.group(1), known).orElse("$0"));
+                .replaceAll(found -> findByNumber(found.group(1), known).orElse("$0"));
         var typed = TYPED_END
                 .splitAsStream(plain)
-                .map(clause -> asTyped(clause, known))
+                .map(clause -> normalizeTyped(clause, known))
                 .filter(clause -> !clause.isEmpty())
                 .toList();
         for (var expression : EXPRESSIONS) {
             plain = expression.getKey().matcher(plain).replaceAll(expression.getValue());
         }
-        var hosts = new ArrayList<Mention>();
+        var hosts = new ArrayList<HostMention>();
         var clauses = new ArrayList<String>();
-        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> add(terms(clause, known, hosts), clauses));
+        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> addClause(toTerms(clause, known, hosts), clauses));
         return new Sentence(clauses, typed, hosts, cluster.or(() -> clusterOf(hosts)));
     }
 
-    private static String asTyped(String clause, Known known) {
-        return words(clause)
+    private static String normalizeTyped(String clause, KnownNames known) {
+        return splitWords(clause)
                 .filter(word -> !POLITE.matcher(word).matches())
-                .map(word -> known.cluster(word).isPresent() && !Vocabulary.has(word)
+                .map(word -> known.findCluster(word).isPresent() && !Synonyms.contains(word)
                         ? "cluster"
-                        : mention(word, known).map(_ -> "@").orElse(word.replaceAll("[_-]+", " ")))
+                        : findMention(word, known).map(_ -> "@").orElse(word.replaceAll("[_-]+", " ")))
                 .collect(Collectors.joining(" "));
     }
 
     /// A host alone belongs to the clause before it: `node1 and node2`, `node2 (10.0.1.2)`.
-    private static void add(String clause, List<String> clauses) {
+    private static void addClause(String clause, List<String> clauses) {
         if (!clauses.isEmpty() && clause.matches("@\\d+")) {
             clauses.add(
                     clauses.getLast().endsWith(clause) ? clauses.removeLast() : clauses.removeLast() + " " + clause);
@@ -130,12 +130,12 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
         }
     }
 
-    private static Stream<String> words(String text) {
+    private static Stream<String> splitWords(String text) {
         return WORD.matcher(text).results().map(found -> found.group());
     }
 
     /// `node 2` means the one member whose name ends with that number.
-    private static Optional<String> numbered(String number, Known known) {
+    private static Optional<String> findByNumber(String number, KnownNames known) {
         var names = known.hosts().stream()
                 .flatMap(host -> host.names().stream())
                 .filter(name -> name.matches("[a-z][a-z_-]*0*" + number))
@@ -144,30 +144,31 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
         return names.stream().findFirst().filter(_ -> names.size() == 1);
     }
 
-    private static String terms(String clause, Known known, List<Mention> hosts) {
+    private static String toTerms(String clause, KnownNames known, List<HostMention> hosts) {
         var terms = new ArrayList<String>();
-        words(clause).forEachOrdered(word -> {
-            if (known.isCalled(word) && !Vocabulary.has(word)) {
+        splitWords(clause).forEachOrdered(word -> {
+            if (known.isClusterName(word) && !Synonyms.contains(word)) {
                 terms.add("etcd");
             } else {
-                mention(word, known)
+                findMention(word, known)
                         .filter(_ -> hosts.size() < MOST_HOSTS)
-                        .ifPresentOrElse(host -> terms.add("@" + index(host, hosts)), () -> terms.addAll(terms(word)));
+                        .ifPresentOrElse(
+                                host -> terms.add("@" + indexOrAdd(host, hosts)), () -> terms.addAll(toTerms(word)));
             }
         });
-        terms.removeIf(Vocabulary.FILLER::equals);
+        terms.removeIf(Synonyms.FILLER::equals);
         return String.join(" ", terms);
     }
 
-    private static List<String> terms(String word) {
+    private static List<String> toTerms(String word) {
         return VERSION.matcher(word).matches()
                 ? List.of(word)
                 : Stream.of(word.split("[._:-]+", 0))
-                        .map(part -> Vocabulary.term(part).orElse(part))
+                        .map(part -> Synonyms.findTerm(part).orElse(part))
                         .toList();
     }
 
-    private static int index(Mention host, List<Mention> hosts) {
+    private static int indexOrAdd(HostMention host, List<HostMention> hosts) {
         for (var at = 0; at < hosts.size(); at++) {
             if (hosts.get(at).isSame(host)) {
                 return at;
@@ -178,24 +179,24 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
     }
 
     /// Also finds a host behind a label, with a port, with its domain, and in the name of its pod.
-    static Optional<Mention> mention(String word, Known known) {
-        if (Vocabulary.has(word) || !Address.isValid(word)) {
+    static Optional<HostMention> findMention(String word, KnownNames known) {
+        if (Synonyms.contains(word) || !Address.isValid(word)) {
             return Optional.empty();
         }
         var bare = word.replaceFirst("^([^:]+):\\d+$", "$1");
         var last = bare.replaceFirst("^[a-z_]+:([^:]+)(:\\d+)?$", "$1");
         return Stream.of(bare, last, last.replaceFirst("\\..*", ""), last.replaceFirst("^etcd-", ""))
-                .filter(name -> !known.hosts(name).isEmpty())
-                .map(name -> new Mention(name, known.hosts(name)))
+                .filter(name -> !known.findHosts(name).isEmpty())
+                .map(name -> new HostMention(name, known.findHosts(name)))
                 .findFirst()
-                .or(() -> Optional.of(new Mention(bare, List.of()))
+                .or(() -> Optional.of(new HostMention(bare, List.of()))
                         .filter(_ -> LIKE_A_HOST.matcher(bare).matches()));
     }
 
-    private static Optional<ClusterName> clusterOf(List<Mention> hosts) {
+    private static Optional<ClusterName> clusterOf(List<HostMention> hosts) {
         var clusters = hosts.stream()
                 .flatMap(host -> host.known().stream())
-                .map(Known.Host::cluster)
+                .map(KnownNames.Host::cluster)
                 .distinct()
                 .toList();
         return clusters.stream().findFirst().filter(_ -> clusters.size() == 1);
@@ -207,27 +208,27 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
     }
 
     /// Whether one of these regular expressions matches whole terms somewhere in the text.
-    boolean has(String... terms) {
-        return whole(String.join("|", terms)).matcher(text()).find();
+    boolean hasTerm(String... terms) {
+        return wholeWords(String.join("|", terms)).matcher(text()).find();
     }
 
     /// Whether the pattern is found in a clause as it was typed.
-    boolean says(Pattern words) {
+    boolean matchesTyped(Pattern words) {
         return typed.stream().anyMatch(clause -> words.matcher(clause).find());
     }
 
     /// Compiles a regular expression that matches only whole words.
-    static Pattern whole(String words) {
+    static Pattern wholeWords(String words) {
         return Pattern.compile("(?<!\\S)(?:" + words + ")(?!\\S)");
     }
 
     /// Returns each clause as a sentence of its own.
-    Stream<Sentence> each() {
+    Stream<Sentence> splitClauses() {
         return clauses.stream().map(clause -> new Sentence(List.of(clause), typed, hosts, cluster));
     }
 
     /// Returns the sentence without what it only mentions as a circumstance.
-    Sentence main() {
+    Sentence dropCircumstances() {
         var rest = clauses.stream()
                 .map(clause -> CIRCUMSTANCE.matcher(clause).replaceAll("").strip())
                 .filter(clause -> !clause.isEmpty());
@@ -247,14 +248,17 @@ record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, O
     }
 
     /// Returns the one configured host that is named; empty if there is none, or if there are several.
-    Optional<String> member() {
+    Optional<String> onlyKnownHost() {
         var named = hosts.stream().filter(host -> !host.known().isEmpty()).toList();
-        return named.stream().findFirst().filter(_ -> named.size() == 1).map(Mention::word);
+        return named.stream().findFirst().filter(_ -> named.size() == 1).map(HostMention::word);
     }
 
     /// Like `member`, but a word that only looks like a host also counts.
-    Optional<String> host() {
-        return member().or(() ->
-                hosts.stream().findFirst().filter(_ -> hosts.size() == 1).map(Mention::word));
+    Optional<String> onlyHost() {
+        return onlyKnownHost()
+                .or(() -> hosts.stream()
+                        .findFirst()
+                        .filter(_ -> hosts.size() == 1)
+                        .map(HostMention::word));
     }
 }

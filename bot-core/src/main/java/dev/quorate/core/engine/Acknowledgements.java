@@ -66,7 +66,7 @@ record Acknowledgements(People people, Rooms rooms, Notifier notifier, Watch wat
         notifier.offer(
                 incoming.place(),
                 new Notice.Refused(Refusals.nothingDone("Incidents are open on several clusters.", lines)),
-                CommandButton.each(
+                CommandButton.forCommands(
                         offered.stream().map(Acknowledgements::command).toList()));
     }
 

@@ -72,7 +72,11 @@ final class AdvicePlanner implements Planner {
     private Optional<Planned> planned(Runbook runbook, BotCommand command, ClusterState seen) {
         try {
             var ask = new Ask(
-                    runbook.name(), seen.name(), Grammar.slots(runbook.phrase(), command), Optional.empty(), "nobody");
+                    runbook.name(),
+                    seen.name(),
+                    Grammar.fillSlots(runbook.phrase(), command),
+                    Optional.empty(),
+                    "nobody");
             return Optional.of(AnotherCluster.unlessForAnother(runbook.plan(ask, facts(runbook, seen)), seen));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -44,7 +44,7 @@ record Answers(
         PageLinks page,
         IncidentLookup incidents) {
 
-    void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
+    void answer(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
         switch (question.kind()) {
             case HELP -> notifier.answerAsker(incoming, grammar.help(question.word()));
             case WHOAMI -> notifier.answerAsker(incoming, whoami(incoming.account()));
@@ -66,7 +66,7 @@ record Answers(
     }
 
     /// Answers `status` or `brief` for the named cluster, or for all that are bound to this room.
-    private void open(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
+    private void open(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
         if (question.cluster().isPresent()
                 && rooms.find(incoming, question.cluster()) instanceof Rooms.No(var refusal)) {
             notifier.refuseInRoom(incoming, refusal);
@@ -80,7 +80,7 @@ record Answers(
             notifier.answerInRoom(
                     incoming,
                     incidents.named(incoming, word).map(IncidentSummary::brief).orElse(unknown));
-        } else if (question.kind() == ParsedCommand.Kind.STATUS) {
+        } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             say(incoming, status(runs, here) + (word.isEmpty() ? remarks(here) : ""), times);
         } else {
@@ -88,7 +88,7 @@ record Answers(
         }
     }
 
-    private void history(Incoming incoming, ParsedCommand.Question question) {
+    private void history(Incoming incoming, ParsedCommand.BotQuestion question) {
         switch (rooms.find(incoming, question.cluster())) {
             case Rooms.No(var refusal) ->
                 notifier.offer(incoming.place(), new Notice.Refused(refusal), rooms.onEach(incoming, "history"));
@@ -104,7 +104,7 @@ record Answers(
         }
     }
 
-    private void upgrade(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
+    private void upgrade(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
         var to = Release.of(question.word());
         if (to.isEmpty()) {
             var why = "`" + question.word() + "` is not a version of etcd.";

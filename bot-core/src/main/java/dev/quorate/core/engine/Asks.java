@@ -46,35 +46,35 @@ record Asks(
         Store store,
         Clock clock) {
 
-    void ask(Incoming incoming, ParsedCommand.Wanted wanted) throws InterruptedException {
+    void ask(Incoming incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
         var person = people.whois(incoming.account());
-        if (person.isEmpty() && !wanted.preview()) {
+        if (person.isEmpty() && !planRequest.preview()) {
             notifier.refuseToAsker(incoming, Refusals.unknownAccount(incoming.account()));
             return;
         }
-        switch (rooms.find(incoming, wanted.cluster())) {
+        switch (rooms.find(incoming, planRequest.cluster())) {
             case Rooms.No(var refusal) -> notifier.refuseInRoom(incoming, refusal);
-            case Rooms.One(var queue) -> ask(incoming, wanted, person, queue);
+            case Rooms.One(var queue) -> ask(incoming, planRequest, person, queue);
         }
     }
 
-    private void ask(Incoming incoming, ParsedCommand.Wanted wanted, Optional<Person> person, RunQueue queue)
+    private void ask(Incoming incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
-        var taken = wanted.preview() ? Optional.<Refusal>empty() : queue.closed();
+        var taken = planRequest.preview() ? Optional.<Refusal>empty() : queue.closed();
         if (taken.isPresent()) {
             notifier.refuseInRoom(incoming, taken.get());
             return;
         }
-        var supplied = obtainSnapshot(incoming, wanted, queue.name(), person.isPresent());
+        var supplied = obtainSnapshot(incoming, planRequest, queue.name(), person.isPresent());
         if (supplied instanceof SnapshotProvider.Failed(var refusal)) {
             notifier.refuseInRoom(incoming, refusal);
             return;
         }
-        var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue);
+        var attempt = plan(planRequest, person.map(Person::name).orElse("nobody"), queue);
         var denials = new EarlierDenials(recorder, clock);
         switch (supplied.applyTo(attempt.planned())) {
             case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
-            case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
+            case Plan plan when planRequest.preview() -> preview(incoming, denials.on(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
         }
     }
@@ -82,9 +82,9 @@ record Asks(
     /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
     /// nothing. A script takes the first answer for the last, so it is told no progress.
     private SnapshotProvider.Result obtainSnapshot(
-            Incoming incoming, ParsedCommand.Wanted wanted, ClusterName cluster, boolean isKnown)
+            Incoming incoming, ParsedCommand.PlanRequest planRequest, ClusterName cluster, boolean isKnown)
             throws InterruptedException {
-        if (!(wanted.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
+        if (!(planRequest.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
             return new SnapshotProvider.Ready(List.of());
         }
         return snapshots.get().obtain(cluster, word, text -> {
@@ -128,11 +128,11 @@ record Asks(
                 new Notice.Refused(advisor.completeRefusal(refusal, advice), Notice.Audience.ROOM, findings));
     }
 
-    private RequestPlanner.Attempt plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue)
+    private RequestPlanner.Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
             throws InterruptedException {
         var planner = new RequestPlanner(planning, queue.cluster(), store.disk(), clock);
-        var seen = planner.observe(wanted);
-        if (!wanted.preview()) {
+        var seen = planner.observe(planRequest);
+        if (!planRequest.preview()) {
             duplicates.compare(queue, seen.fingerprint());
             var busy = duplicates.taken(queue, seen.fingerprint());
             if (busy.isPresent()) {
@@ -141,7 +141,7 @@ record Asks(
         }
         var withPast = new FurthestSeen(store.sightings(), recorder.lineages())
                 .in(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
-        return planner.plan(wanted, asker, seen, withPast);
+        return planner.plan(planRequest, asker, seen, withPast);
     }
 
     private void preview(Incoming incoming, Plan plan) {

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.run.Progress;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
 
     /// Returns candidates only from this room's clusters, or from the one that is filled in on the same form.
-    List<Candidate> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+    List<CompletionItem> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
         var here = rooms.boundTo(room).stream()
                 .filter(queue -> cluster.isEmpty()
                         || queue.name().value().equals(cluster.get().strip()))
@@ -30,28 +30,31 @@ record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
             case CLUSTER ->
                 those(
                         rooms.boundTo(room).stream()
-                                .map(queue -> Candidate.of(queue.name().value())),
+                                .map(queue -> CompletionItem.of(queue.name().value())),
                         typed);
             case PLAN, RUN -> those(here.stream().flatMap(this::runs), typed);
             case SNAPSHOT -> those(here.stream().flatMap(Completion::snapshots), typed);
-            case COMMAND -> grammar.complete(typed).stream().map(Candidate::of).toList();
+            case COMMAND ->
+                grammar.complete(typed).stream().map(CompletionItem::of).toList();
             case VERSION -> those(versions(), typed);
-            case TIME -> those(Stream.of("30m", "2h", "8h", "off").map(Candidate::of), typed);
+            case TIME -> those(Stream.of("30m", "2h", "8h", "off").map(CompletionItem::of), typed);
             case NAME, REASON -> List.of();
         };
     }
 
     /// Returns the versions whose changes are known.
-    private static Stream<Candidate> versions() {
-        return Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).map(Candidate::of);
+    private static Stream<CompletionItem> versions() {
+        return Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).map(CompletionItem::of);
     }
 
-    private static List<Candidate> those(Stream<Candidate> all, String typed) {
-        return all.distinct().filter(candidate -> candidate.fits(typed)).toList();
+    private static List<CompletionItem> those(Stream<CompletionItem> all, String typed) {
+        return all.distinct()
+                .filter(completionItem -> completionItem.matches(typed))
+                .toList();
     }
 
     /// Completes the word after the last comma. Lists are for members, and for hosts that are to join.
-    private static List<Candidate> several(List<RunQueue> here, String typed) {
+    private static List<CompletionItem> several(List<RunQueue> here, String typed) {
         var comma = typed.lastIndexOf(',');
         var before = typed.substring(0, comma + 1);
         return those(
@@ -60,24 +63,25 @@ record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
                                 here.stream().flatMap(Completion::spares)),
                         typed.substring(comma + 1))
                 .stream()
-                .filter(candidate -> !List.of(before.split(",", -1)).contains(candidate.value()))
-                .map(candidate -> new Candidate(before + candidate.value(), before + candidate.label()))
+                .filter(completionItem -> !List.of(before.split(",", -1)).contains(completionItem.value()))
+                .map(completionItem ->
+                        new CompletionItem(before + completionItem.value(), before + completionItem.label()))
                 .toList();
     }
 
     /// Names members by host, or by id if two share a host. Before the first observation it names the hosts of the
     /// endpoints.
-    private static Stream<Candidate> members(RunQueue queue) {
+    private static Stream<CompletionItem> members(RunQueue queue) {
         var members = queue.lastMembers();
         return members.isEmpty()
                 ? queue.inventory().endpoints().stream()
-                        .map(endpoint -> Candidate.of(endpoint.address().value()))
+                        .map(endpoint -> CompletionItem.of(endpoint.address().value()))
                 : members.stream().map(member -> candidate(member, members));
     }
 
-    private static Candidate candidate(Member member, List<Member> all) {
+    private static CompletionItem candidate(Member member, List<Member> all) {
         var name = member.started() ? member.name() + ", " : "not started, ";
-        return new Candidate(
+        return new CompletionItem(
                 word(member, all), member.where() + " (" + name + member.id().hex() + ")");
     }
 
@@ -91,37 +95,37 @@ record Completion(Grammar grammar, Rooms rooms, Ledger recorder) {
     }
 
     /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.
-    private static Stream<Candidate> freeHosts(RunQueue queue) {
+    private static Stream<CompletionItem> freeHosts(RunQueue queue) {
         var hosts = queue.inventory().hosts();
         return Stream.concat(
                 spares(queue),
-                hosts.stream().filter(host -> !isFree(queue, host)).map(host -> Candidate.of(host.value())));
+                hosts.stream().filter(host -> !isFree(queue, host)).map(host -> CompletionItem.of(host.value())));
     }
 
-    private static Stream<Candidate> spares(RunQueue queue) {
+    private static Stream<CompletionItem> spares(RunQueue queue) {
         return queue.inventory().hosts().stream()
                 .filter(host -> isFree(queue, host))
-                .map(host -> Candidate.of(host.value()));
+                .map(host -> CompletionItem.of(host.value()));
     }
 
     private static boolean isFree(RunQueue queue, Address host) {
         return queue.lastMembers().stream().noneMatch(member -> member.isAt(host));
     }
 
-    private Stream<Candidate> runs(RunQueue queue) {
+    private Stream<CompletionItem> runs(RunQueue queue) {
         return recorder.open(queue.name()).stream().map(Completion::run);
     }
 
-    private static Candidate run(Progress run) {
+    private static CompletionItem run(Progress run) {
         var plan = run.plan();
-        return new Candidate(
+        return new CompletionItem(
                 plan.digest().brief(),
                 plan.digest().brief() + ": " + plan.title() + ", " + run.state().word());
     }
 
-    private static Stream<Candidate> snapshots(RunQueue queue) {
+    private static Stream<CompletionItem> snapshots(RunQueue queue) {
         return queue.cluster().etcd().snapshots().stream()
                 .map(Snapshot::fileName)
-                .map(Candidate::of);
+                .map(CompletionItem::of);
     }
 }

@@ -29,8 +29,8 @@ record Dispatch(
         return ReplayPolicy.of(guide.grammar(), incoming);
     }
 
-    /// For a message that was stored before the start. In an older copy of the store, its sender may have changed their
-    /// mind since. So an approval counts only if the store is certainly the newest.
+    /// For a message that was stored before the start. In an older copy of the store, its sender may have changed
+    /// their mind since. So an approval counts only if the store is certainly the newest.
     ReplayPolicy counts(Incoming incoming, Continuity continuity) {
         return continuity != Continuity.UNBROKEN && parse(incoming) instanceof ParsedCommand.Approve
                 ? ReplayPolicy.AT_ONCE_ONLY
@@ -39,8 +39,8 @@ record Dispatch(
 
     /// Checks whether the message is a `stop` for a run that is in progress and that nobody has stopped yet.
     boolean stopsRun(Incoming incoming) {
-        return parse(incoming) instanceof ParsedCommand.Control control
-                && control.order() == ParsedCommand.Order.STOP
+        return parse(incoming) instanceof ParsedCommand.RunControl control
+                && control.order() == ParsedCommand.RunAction.STOP
                 && runControl.goesOn(incoming, control);
     }
 
@@ -48,7 +48,7 @@ record Dispatch(
     /// command applies.
     boolean missesStop(Incoming incoming) {
         return stopsRun(incoming)
-                && parse(incoming) instanceof ParsedCommand.Control control
+                && parse(incoming) instanceof ParsedCommand.RunControl control
                 && !runControl.hasMovedOn(incoming, control);
     }
 
@@ -86,22 +86,22 @@ record Dispatch(
     /// Votes and commands to a run do their own account lookup. `stop` gets none, because it must be quick.
     private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _,
-                    ParsedCommand.Inquiry _,
+            case ParsedCommand.BotQuestion _,
+                    ParsedCommand.ClusterQuestion _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Ack _,
                     ParsedCommand.Objection _ -> notifier.refusalFor(incoming.place());
-            case ParsedCommand.Wanted wanted ->
+            case ParsedCommand.PlanRequest planRequest ->
                 notifier.refusalFor(incoming.place())
-                        .or(() -> wanted.preview()
+                        .or(() -> planRequest.preview()
                                 ? Optional.empty()
                                 : approvers.refusalForAsker(incoming.account(), incoming.place()));
             case ParsedCommand.NotUnderstood _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,
                     ParsedCommand.Withdraw _,
-                    ParsedCommand.Control _ -> Optional.empty();
+                    ParsedCommand.RunControl _ -> Optional.empty();
         };
     }
 
@@ -109,19 +109,20 @@ record Dispatch(
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
             case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
-            case ParsedCommand.Question(var kind, _, var word)
-            when kind == ParsedCommand.Kind.HELP && word.isEmpty() && incoming.manner() != Incoming.Manner.PRIVATE ->
-                guide.help(incoming);
-            case ParsedCommand.Question question -> botQuestions.answer(incoming, question);
-            case ParsedCommand.Inquiry inquiry -> clusterQuestions.answer(incoming, inquiry);
-            case ParsedCommand.Wanted wanted -> planRequests.ask(incoming, wanted);
+            case ParsedCommand.BotQuestion(var kind, _, var word)
+            when kind == ParsedCommand.QuestionKind.HELP
+                    && word.isEmpty()
+                    && incoming.manner() != Incoming.Manner.PRIVATE -> guide.help(incoming);
+            case ParsedCommand.BotQuestion question -> botQuestions.answer(incoming, question);
+            case ParsedCommand.ClusterQuestion clusterQuestion -> clusterQuestions.answer(incoming, clusterQuestion);
+            case ParsedCommand.PlanRequest planRequest -> planRequests.ask(incoming, planRequest);
             case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);
             case ParsedCommand.Approve approve -> votes.approve(incoming, approve);
             case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
             case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
             case ParsedCommand.Quiet quiet -> quieting.answer(incoming, quiet);
             case ParsedCommand.Ack ack -> acks.answer(incoming, ack);
-            case ParsedCommand.Control control -> runControl.order(incoming, control);
+            case ParsedCommand.RunControl control -> runControl.order(incoming, control);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.command.RunWish;
+import dev.quorate.core.command.InformalDecision;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
@@ -26,8 +26,8 @@ record EarlierDenials(Ledger recorder, Clock clock) {
 
     /// - `typed`: the request. If it is `ask again PLAN`, that plan's denial is shown however old it is
     Plan on(Plan plan, String typed) {
-        var repeated = RunWish.AGAIN
-                .in(typed)
+        var repeated = InformalDecision.AGAIN
+                .matchPlanId(typed)
                 .flatMap(digest -> recorder.recorded(digest, List.of(plan.ask().cluster())))
                 .filter(run -> run.state() != RunState.DONE);
         var named = repeated.stream()

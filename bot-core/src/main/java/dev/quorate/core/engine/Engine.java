@@ -2,10 +2,10 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Offer;
-import dev.quorate.core.command.Passwords;
+import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
@@ -234,7 +234,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     @Override
     public void handle(Incoming typed) {
-        var incoming = typed.withText(Passwords.hidden(typed.text()));
+        var incoming = typed.withText(PasswordMasker.mask(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case Throttle.No(var word) -> word.ifPresent(refusal -> slowDown(incoming, refusal));
             case Throttle.Yes _ when deliveries.isNew(incoming) -> threads.execute(() -> answer(incoming));
@@ -271,14 +271,14 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// All commands, for chats that have forms for them.
-    public List<Offer> offers() {
-        return grammar.offers();
+    public List<CommandForm> offers() {
+        return grammar.forms();
     }
 
     /// Suggests values for a form field of this kind, from what is known, without an observation.
     ///
     /// - `cluster`: the cluster filled in on the same form
-    public List<Candidate> candidates(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+    public List<CompletionItem> candidates(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
         return completion.fitting(kind, room, cluster, typed);
     }
 

@@ -3,12 +3,12 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.command.Colloquial;
 import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Known;
+import dev.quorate.core.command.InformalDecision;
+import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.command.RunWish;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
@@ -31,7 +31,9 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
     /// Parses a message. One that is only overheard must use the exact grammar.
     static ParsedCommand understood(Grammar grammar, Incoming incoming) {
         var line = line(incoming);
-        return incoming.manner() == Incoming.Manner.OVERHEARD ? grammar.parse(line) : Colloquial.command(grammar, line);
+        return incoming.manner() == Incoming.Manner.OVERHEARD
+                ? grammar.parse(line)
+                : FreeTextParser.parseCommand(grammar, line);
     }
 
     private static String line(Incoming incoming) {
@@ -41,46 +43,46 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
     /// Returns what the message asks of the bot, or empty if it is talk among people.
     Optional<ParsedCommand> meaning(Incoming incoming) {
         var parsed = askedAgain(incoming).orElseGet(() -> understood(grammar, incoming));
-        var colloquial = new Colloquial(grammar, known(incoming));
+        var freeTextParser = new FreeTextParser(grammar, known(incoming));
         if (incoming.manner() == Incoming.Manner.OVERHEARD) {
-            return colloquial
-                    .overheard(parsed, incoming.text())
+            return freeTextParser
+                    .findOverheardObjection(parsed, incoming.text())
                     .filter(objection ->
                             concerned(incoming, objection).findAny().isPresent())
                     .map(ParsedCommand.class::cast)
                     .or(() -> Optional.of(parsed)
-                            .filter(_ -> colloquial.isForUs(parsed, line(incoming)) || wouldHalt(incoming)));
+                            .filter(_ -> freeTextParser.isForUs(parsed, line(incoming)) || wouldHalt(incoming)));
         }
-        return Optional.of(colloquial.meaning(parsed, incoming.text()));
+        return Optional.of(freeTextParser.interpret(parsed, incoming.text()));
     }
 
     /// `ask again PLAN` repeats that plan's request, with the sender as the new asker.
     private Optional<ParsedCommand> askedAgain(Incoming incoming) {
-        return RunWish.AGAIN
-                .in(incoming.text())
+        return InformalDecision.AGAIN
+                .matchPlanId(incoming.text())
                 .flatMap(digest -> recorder.recorded(digest, rooms.clusters(incoming)))
                 .map(run -> run.plan().ask())
-                .map(ask -> new ParsedCommand.Wanted(
+                .map(ask -> new ParsedCommand.PlanRequest(
                         ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
     }
 
-    private Known known(Incoming incoming) {
-        return new Known(
+    private KnownNames known(Incoming incoming) {
+        return new KnownNames(
                 rooms.clusters(incoming),
                 rooms.in(incoming).stream().flatMap(Guide::hosts).toList(),
                 () -> open(incoming).findAny().isPresent());
     }
 
     /// The members of the latest observation, then the configured hosts that had none.
-    private static Stream<Known.Host> hosts(RunQueue queue) {
+    private static Stream<KnownNames.Host> hosts(RunQueue queue) {
         var members = queue.lastMembers();
         var others = queue.inventory().hosts().stream()
                 .filter(host -> members.stream().noneMatch(member -> member.isAt(host)))
-                .map(host -> Known.Host.of(queue.name(), host.value(), host.value()));
+                .map(host -> KnownNames.Host.of(queue.name(), host.value(), host.value()));
         return Stream.concat(
                 members.stream()
                         .sorted(Comparator.comparing(Member::where))
-                        .map(member -> Known.Host.of(
+                        .map(member -> KnownNames.Host.of(
                                 queue.name(),
                                 Completion.word(member, members),
                                 member.where(),
@@ -91,8 +93,8 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
 
     /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.
     private boolean wouldHalt(Incoming incoming) {
-        return Stream.of(RunWish.HALT, RunWish.TAKE_BACK)
-                        .anyMatch(wish -> wish.in(incoming.text()).isPresent())
+        return Stream.of(InformalDecision.HALT, InformalDecision.TAKE_BACK)
+                        .anyMatch(wish -> wish.matchPlanId(incoming.text()).isPresent())
                 && open(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
     }
 
@@ -110,8 +112,9 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
             notifier.refuseToAsker(incoming, doubt.get());
             return;
         }
-        var advice = RunWish.of(incoming.text())
-                .map(wish -> adviceFor(incoming, wish, wish.in(incoming.text()).orElseThrow()));
+        var advice = InformalDecision.of(incoming.text())
+                .map(wish -> adviceFor(
+                        incoming, wish, wish.matchPlanId(incoming.text()).orElseThrow()));
         notifier.offer(
                 incoming.place(),
                 new Notice.Refused(advice.orElse(parsed.refusal()), Notice.Audience.ASKER),
@@ -140,7 +143,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
         notifier.offer(
                 incoming.place(),
                 new Notice.Refused(refusal, Notice.Audience.ASKER),
-                objection.understood() ? CommandButton.each(List.of("status")) : fitting(incoming));
+                objection.understood() ? CommandButton.forCommands(List.of("status")) : fitting(incoming));
     }
 
     /// The open plans with a step on a host that the objection names, or all if it names none.
@@ -153,7 +156,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
                                 .anyMatch(host -> objection.hosts().contains(host.toLowerCase(Locale.ROOT))));
     }
 
-    private Refusal adviceFor(Incoming incoming, RunWish wish, String plan) {
+    private Refusal adviceFor(Incoming incoming, InformalDecision wish, String plan) {
         return switch (wish) {
             case YES ->
                 each(
@@ -257,7 +260,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger recorder, Notifier notifier) {
         var questions = clusters.size() > 1
                 ? clusters.stream().map(name -> "diagnose on " + name)
                 : Stream.of("diagnose", "health");
-        return CommandButton.each(Stream.of(ofRuns, questions, Stream.of("status"))
+        return CommandButton.forCommands(Stream.of(ofRuns, questions, Stream.of("status"))
                 .flatMap(commands -> commands)
                 .limit(FEW)
                 .toList());

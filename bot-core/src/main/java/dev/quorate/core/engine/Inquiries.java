@@ -31,8 +31,8 @@ record Inquiries(
         UnaryOperator<ClusterState> addPast,
         Clock clock) {
 
-    void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
-        if (inquiry.question().isConfidential()
+    void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) throws InterruptedException {
+        if (clusterQuestion.question().isConfidential()
                 && people.whois(incoming.account()).isEmpty()) {
             var unknown = Refusals.unknownAccount(incoming.account());
             notifier.refuseToAsker(
@@ -43,15 +43,16 @@ record Inquiries(
                             unknown.instead()));
             return;
         }
-        switch (rooms.find(incoming, inquiry.cluster())) {
+        switch (rooms.find(incoming, clusterQuestion.cluster())) {
             case Rooms.No(var refusal) ->
-                notifier.offer(incoming.place(), new Notice.Refused(refusal), onEach(incoming, inquiry));
-            case Rooms.One(var queue) -> answer(incoming, inquiry, queue.cluster());
+                notifier.offer(incoming.place(), new Notice.Refused(refusal), onEach(incoming, clusterQuestion));
+            case Rooms.One(var queue) -> answer(incoming, clusterQuestion, queue.cluster());
         }
     }
 
-    private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
-        var question = inquiry.question();
+    private void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion, Watched cluster)
+            throws InterruptedException {
+        var question = clusterQuestion.question();
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
         var planner = planning.forAnswer(cluster, clock, question);
         if (question instanceof RecoverySource source) {
@@ -65,7 +66,7 @@ record Inquiries(
                     new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
             return;
         }
-        var member = new TypedNames(cluster.names(), seen).inQuestion(inquiry.member());
+        var member = new TypedNames(cluster.names(), seen).inQuestion(clusterQuestion.member());
         tell(incoming, question, question.answer(member, seen, planner), seen);
         if (question.samplesTwice()) {
             var later = observer.observe(cluster, new Purpose.SecondSample(seen));
@@ -99,9 +100,9 @@ record Inquiries(
         return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
     }
 
-    private List<CommandButton> onEach(Incoming incoming, ParsedCommand.Inquiry inquiry) {
-        var words = inquiry.question().phrase().head()
-                + inquiry.member().map(member -> " " + member).orElse("");
+    private List<CommandButton> onEach(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) {
+        var words = clusterQuestion.question().phrase().head()
+                + clusterQuestion.member().map(member -> " " + member).orElse("");
         return rooms.onEach(incoming, words);
     }
 }

@@ -22,24 +22,25 @@ record MessageFilter(Rooms rooms, People people) {
     }
 
     private static boolean isForEverybody(ParsedCommand parsed) {
-        return parsed instanceof ParsedCommand.Question question
-                && (question.kind() == ParsedCommand.Kind.HELP || question.kind() == ParsedCommand.Kind.WHOAMI);
+        return parsed instanceof ParsedCommand.BotQuestion question
+                && (question.kind() == ParsedCommand.QuestionKind.HELP
+                        || question.kind() == ParsedCommand.QuestionKind.WHOAMI);
     }
 
     private static boolean isQuestion(ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _,
-                    ParsedCommand.Inquiry _,
+            case ParsedCommand.BotQuestion _,
+                    ParsedCommand.ClusterQuestion _,
                     ParsedCommand.NotUnderstood _,
                     ParsedCommand.Objection _ -> true;
-            case ParsedCommand.Wanted wanted -> wanted.preview();
+            case ParsedCommand.PlanRequest planRequest -> planRequest.preview();
             case ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,
                     ParsedCommand.Ack _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,
                     ParsedCommand.Withdraw _,
-                    ParsedCommand.Control _ -> false;
+                    ParsedCommand.RunControl _ -> false;
         };
     }
 

@@ -54,14 +54,14 @@ final class Orders {
         this.clock = clock;
     }
 
-    void order(Incoming incoming, ParsedCommand.Control control) throws InterruptedException {
+    void order(Incoming incoming, ParsedCommand.RunControl control) throws InterruptedException {
         var number = received.incrementAndGet();
         order(incoming, control, number, refusalFor(incoming, control));
     }
 
     /// Looks up the account, outside of the lock. A stop needs no lookup: it must be quick, and does no harm.
-    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand.Control control) {
-        return control.order() == ParsedCommand.Order.STOP
+    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand.RunControl control) {
+        return control.order() == ParsedCommand.RunAction.STOP
                 ? Optional.empty()
                 : people.whois(incoming.account())
                         .flatMap(_ -> approvers
@@ -71,9 +71,10 @@ final class Orders {
     }
 
     /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
-    private Optional<Refusal> unread(Incoming incoming, ParsedCommand.Control control) {
+    private Optional<Refusal> unread(Incoming incoming, ParsedCommand.RunControl control) {
         var word = word(control.order());
-        return control.order() != ParsedCommand.Order.ABORT && queue(incoming, control) instanceof Rooms.One(var queue)
+        return control.order() != ParsedCommand.RunAction.ABORT
+                        && queue(incoming, control) instanceof Rooms.One(var queue)
                 ? queue.holder()
                         .filter(run -> !run.touched())
                         .flatMap(run -> notifier.unread(run, incoming.place().chat()))
@@ -84,11 +85,13 @@ final class Orders {
     }
 
     private synchronized void order(
-            Incoming incoming, ParsedCommand.Control control, long number, Optional<Refusal> doubt)
+            Incoming incoming, ParsedCommand.RunControl control, long number, Optional<Refusal> doubt)
             throws InterruptedException {
         // A stop does no harm and must not wait until somebody has left their sudo shell.
         var person = people.whois(
-                control.order() == ParsedCommand.Order.STOP ? incoming.account().withoutLogin() : incoming.account());
+                control.order() == ParsedCommand.RunAction.STOP
+                        ? incoming.account().withoutLogin()
+                        : incoming.account());
         if (person.isEmpty()) {
             notifier.refuseToAsker(incoming, Refusals.unknownAccount(incoming.account()));
             return;
@@ -114,7 +117,7 @@ final class Orders {
     }
 
     /// Checks whether the addressed run is running and has no pending stop on record.
-    boolean goesOn(Incoming incoming, ParsedCommand.Control control) {
+    boolean goesOn(Incoming incoming, ParsedCommand.RunControl control) {
         return queue(incoming, control) instanceof Rooms.One(var queue)
                 && queue.holder()
                         .filter(run -> run.state() == RunState.RUNNING && !run.stopAsked())
@@ -122,7 +125,7 @@ final class Orders {
     }
 
     /// Checks whether the run's record has a stop from this person, or a command that may have come after it.
-    boolean hasMovedOn(Incoming incoming, ParsedCommand.Control control) {
+    boolean hasMovedOn(Incoming incoming, ParsedCommand.RunControl control) {
         var name = people.whois(incoming.account()).map(Person::name);
         return queue(incoming, control) instanceof Rooms.One(var queue)
                 && queue.holder().stream()
@@ -143,9 +146,9 @@ final class Orders {
     /// Finds the cluster that a command is for. A named plan selects only the cluster that it holds: a button on an
     /// old card means that card's run. A bare `stop` goes to the room's only run, because it does no harm. Other
     /// bare commands do not, because they may have been meant for a run that has just ended.
-    private Rooms.Found queue(Incoming incoming, ParsedCommand.Control control) {
+    private Rooms.Found queue(Incoming incoming, ParsedCommand.RunControl control) {
         var held = held(incoming, control);
-        if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.Order.STOP)) {
+        if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.RunAction.STOP)) {
             return new Rooms.One(held.getFirst());
         }
         return control.plan()
@@ -158,7 +161,7 @@ final class Orders {
                 .orElseGet(() -> rooms.find(incoming, control.cluster()));
     }
 
-    private List<RunQueue> held(Incoming incoming, ParsedCommand.Control control) {
+    private List<RunQueue> held(Incoming incoming, ParsedCommand.RunControl control) {
         return rooms.in(incoming, control.cluster()).stream()
                 .filter(queue -> queue.holder()
                         .filter(run -> control.plan().stream().allMatch(run.digest()::startsWith))
@@ -166,7 +169,7 @@ final class Orders {
                 .toList();
     }
 
-    private Optional<Refusal> objection(Progress run, ParsedCommand.Order order, Person person, long number) {
+    private Optional<Refusal> objection(Progress run, ParsedCommand.RunAction order, Person person, long number) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(Refusals.nothingDone(
@@ -174,7 +177,7 @@ final class Orders {
                     "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Remember even a stop that comes too late to stop anything: it is still the latest command.
-        if (order == ParsedCommand.Order.STOP) {
+        if (order == ParsedCommand.RunAction.STOP) {
             stops.keySet().retainAll(recorder.open().stream().map(Progress::run).toList());
             stops.put(run.run(), number);
         }
@@ -197,7 +200,7 @@ final class Orders {
     }
 
     /// Refuses the command if it must come from somebody other than the asker.
-    private Optional<Refusal> alone(Progress run, ParsedCommand.Order order, Person person) {
+    private Optional<Refusal> alone(Progress run, ParsedCommand.RunAction order, Person person) {
         return isConsent(order) && person.name().equals(run.request().asker())
                 ? ApprovalEligibility.refuseAskerAlone(
                         run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
@@ -205,7 +208,7 @@ final class Orders {
     }
 
     private static Optional<Refusal> sharedLogin(
-            Progress run, ParsedCommand.Order order, Person person, Incoming incoming) {
+            Progress run, ParsedCommand.RunAction order, Person person, Incoming incoming) {
         var account = incoming.account().toString();
         return isConsent(order)
                 ? ApprovalEligibility.refuseSharedLogin(
@@ -213,20 +216,20 @@ final class Orders {
                 : Optional.empty();
     }
 
-    private static boolean isConsent(ParsedCommand.Order order) {
-        return order == ParsedCommand.Order.RESUME || order == ParsedCommand.Order.RETRY;
+    private static boolean isConsent(ParsedCommand.RunAction order) {
+        return order == ParsedCommand.RunAction.RESUME || order == ParsedCommand.RunAction.RETRY;
     }
 
     /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
-    private Optional<Refusal> overtaken(Progress run, ParsedCommand.Order order, long number) {
-        return order != ParsedCommand.Order.STOP && stops.getOrDefault(run.run(), number) > number
+    private Optional<Refusal> overtaken(Progress run, ParsedCommand.RunAction order, long number) {
+        return order != ParsedCommand.RunAction.STOP && stops.getOrDefault(run.run(), number) > number
                 ? Optional.of(Refusals.nothingDone(
                         "Somebody said `stop` in the meantime.",
                         "Say `" + word(order) + "` again if you still mean it."))
                 : Optional.empty();
     }
 
-    private void carryOut(Incoming incoming, RunQueue queue, Progress run, ParsedCommand.Order order, Person person)
+    private void carryOut(Incoming incoming, RunQueue queue, Progress run, ParsedCommand.RunAction order, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (order) {
@@ -237,7 +240,7 @@ final class Orders {
         };
         // The state right after the command. The run may have moved on by the time somebody reads it.
         RunState state;
-        if (order == ParsedCommand.Order.STOP) {
+        if (order == ParsedCommand.RunAction.STOP) {
             var received = recorder.handle(run.run(), event);
             if (received.isEmpty()) {
                 notifier.refuse(incoming, nothingIn(queue));
@@ -262,7 +265,7 @@ final class Orders {
         }
     }
 
-    private static String word(ParsedCommand.Order order) {
+    private static String word(ParsedCommand.RunAction order) {
         return order.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -46,9 +46,9 @@ public record Planning(List<Runbook> runbooks) {
         return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
     }
 
-    Runbook runbook(ParsedCommand.Wanted wanted) {
+    Runbook runbook(ParsedCommand.PlanRequest planRequest) {
         return runbooks.stream()
-                .filter(known -> known.name().equals(wanted.runbook()))
+                .filter(known -> known.name().equals(planRequest.runbook()))
                 .findFirst()
                 .orElseThrow();
     }

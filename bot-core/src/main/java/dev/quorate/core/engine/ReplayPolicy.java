@@ -14,8 +14,8 @@ enum ReplayPolicy {
     AT_ONCE_ONLY;
 
     static ReplayPolicy of(Grammar grammar, Incoming incoming) {
-        return Guide.understood(grammar, incoming) instanceof ParsedCommand.Control control
-                ? control.order() == ParsedCommand.Order.STOP ? ALWAYS : AT_ONCE_ONLY
+        return Guide.understood(grammar, incoming) instanceof ParsedCommand.RunControl control
+                ? control.order() == ParsedCommand.RunAction.STOP ? ALWAYS : AT_ONCE_ONLY
                 : ONCE;
     }
 }

@@ -18,20 +18,20 @@ record RequestPlanner(Planning planning, ClusterReader cluster, Disk disk, Clock
     /// `seen` is the observation with all that was read for the runbook.
     record Attempt(Planned planned, ClusterState seen) {}
 
-    ClusterState observe(ParsedCommand.Wanted wanted) throws InterruptedException {
-        return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.runbook(wanted)));
+    ClusterState observe(ParsedCommand.PlanRequest planRequest) throws InterruptedException {
+        return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.runbook(planRequest)));
     }
 
     /// `withPast` is `seen` with what the bot remembers of the cluster.
-    Attempt plan(ParsedCommand.Wanted wanted, String asker, ClusterState seen, ClusterState withPast)
+    Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, ClusterState seen, ClusterState withPast)
             throws InterruptedException {
-        var runbook = planning.runbook(wanted);
+        var runbook = planning.runbook(planRequest);
         var objection = Planning.objection(runbook, cluster.inventory(), withPast);
         if (objection.isPresent()) {
             return new Attempt(objection.get(), withPast);
         }
-        var slots = new TypedNames(cluster.names(), seen).in(wanted.slots());
-        var ask = new Ask(wanted.runbook(), seen.name(), slots, wanted.reason(), asker);
+        var slots = new TypedNames(cluster.names(), seen).in(planRequest.slots());
+        var ask = new Ask(planRequest.runbook(), seen.name(), slots, planRequest.reason(), asker);
         var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(withPast, runbook));
         var planned = AnotherCluster.unlessForAnother(
                 new RestoreTools(cluster.hosts()).plan(state -> runbook.plan(ask, state), complete), withPast);
@@ -41,7 +41,7 @@ record RequestPlanner(Planning planning, ClusterReader cluster, Disk disk, Clock
             planned = readiness.decide(new ProvenRestore(seen).on(explained));
         }
         return new Attempt(
-                planned instanceof Plan plan && !wanted.preview()
+                planned instanceof Plan plan && !planRequest.preview()
                         ? new SnapshotSpace(disk).checked(plan, seen)
                         : planned,
                 complete);

@@ -97,7 +97,7 @@ final class Rooms {
 
     /// The same question for each cluster of the room, as far as a row of buttons goes.
     List<CommandButton> onEach(Incoming incoming, String question) {
-        return CommandButton.each(clusters(incoming).stream()
+        return CommandButton.forCommands(clusters(incoming).stream()
                 .limit(MOST_BUTTONS)
                 .map(name -> question + " on " + name)
                 .toList());

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Passwords;
+import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
@@ -71,7 +71,7 @@ public final class StandbyEngine implements MessageHandler {
         var kept = new Incoming(
                 incoming.account(),
                 incoming.place(),
-                Passwords.hidden(incoming.text()),
+                PasswordMasker.mask(incoming.text()),
                 incoming.manner(),
                 Optional.of(delivery));
         try {

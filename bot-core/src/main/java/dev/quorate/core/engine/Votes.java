@@ -243,7 +243,7 @@ record Votes(
                     + ".";
             var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
             var notice = new Notice.Refused(refusal, Notice.Audience.ASKER);
-            notifier.offer(incoming.place(), notice, CommandButton.each(List.of(next)), run.updated());
+            notifier.offer(incoming.place(), notice, CommandButton.forCommands(List.of(next)), run.updated());
         });
         return over.isPresent();
     }

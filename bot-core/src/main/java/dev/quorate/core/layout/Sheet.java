@@ -51,7 +51,7 @@ public record Sheet(
     }
 
     Sheet offering(List<String> commands) {
-        return new Sheet(lines, columns, isHostOutput, file, calls, CommandButton.each(commands), link);
+        return new Sheet(lines, columns, isHostOutput, file, calls, CommandButton.forCommands(commands), link);
     }
 
     /// Returns the sheet with the time before its first line.

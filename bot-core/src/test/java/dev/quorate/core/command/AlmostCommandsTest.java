@@ -112,7 +112,7 @@ final class AlmostCommandsTest {
     }
 
     private static ParsedCommand recovery(Map<String, Ask.Argument> slots, Optional<String> reason) {
-        return new ParsedCommand.Wanted("recover", Optional.empty(), slots, reason, false);
+        return new ParsedCommand.PlanRequest("recover", Optional.empty(), slots, reason, false);
     }
 
     private static Ask.Argument member(String word) {
@@ -129,7 +129,8 @@ final class AlmostCommandsTest {
     @Test
     void help_is_asked_about_a_command_of_several_words() {
         assertThat(GRAMMAR.parse("help replace member"))
-                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.HELP, Optional.empty(), "replace member"));
+                .isEqualTo(new ParsedCommand.BotQuestion(
+                        ParsedCommand.QuestionKind.HELP, Optional.empty(), "replace member"));
     }
 
     @Test

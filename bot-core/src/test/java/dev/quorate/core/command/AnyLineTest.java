@@ -68,18 +68,18 @@ class AnyLineTest {
 
     private static Stream<String> values(ParsedCommand heard) {
         return switch (heard) {
-            case ParsedCommand.Question(_, var cluster, var word) ->
+            case ParsedCommand.BotQuestion(_, var cluster, var word) ->
                 Stream.concat(
                         cluster.stream().map(ClusterName::value),
                         word.isEmpty() ? Stream.of() : Stream.of(word.split(" ", -1)));
-            case ParsedCommand.Wanted wanted ->
+            case ParsedCommand.PlanRequest planRequest ->
                 Stream.concat(
-                        wanted.cluster().stream().map(ClusterName::value),
-                        wanted.slots().values().stream().map(AnyLineTest::word));
+                        planRequest.cluster().stream().map(ClusterName::value),
+                        planRequest.slots().values().stream().map(AnyLineTest::word));
             case ParsedCommand.Approve approve ->
                 Stream.concat(
                         Stream.of(approve.plan()), approve.cluster().stream().map(ClusterName::value));
-            case ParsedCommand.Inquiry(_, var cluster, var member) ->
+            case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
                 Stream.concat(
                         cluster.stream().map(ClusterName::value),
                         member.stream().map(Target::word));
@@ -89,7 +89,7 @@ class AnyLineTest {
                 Stream.concat(cluster.stream().map(ClusterName::value), word.stream());
             case ParsedCommand.Withdraw withdraw -> Stream.of(withdraw.plan());
             case ParsedCommand.Recheck(var plan) -> Stream.of(plan);
-            case ParsedCommand.Control control ->
+            case ParsedCommand.RunControl control ->
                 Stream.concat(
                         control.plan().stream(), control.cluster().stream().map(ClusterName::value));
             case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> Stream.of();

@@ -16,13 +16,13 @@ final class AnyTextTest {
     private static final ClusterName PROD = new ClusterName("prod");
     private static final ClusterName TEST = new ClusterName("test");
     private static final Grammar GRAMMAR = GrammarTest.grammar();
-    private static final Colloquial COLLOQUIAL = new Colloquial(
+    private static final FreeTextParser COLLOQUIAL = new FreeTextParser(
             GRAMMAR,
-            new Known(
+            new KnownNames(
                     List.of(PROD, TEST),
                     List.of(
-                            Known.Host.of(PROD, "10.0.1.2", "10.0.1.2", "node2"),
-                            Known.Host.of(TEST, "10.0.2.7", "10.0.2.7", "node7")),
+                            KnownNames.Host.of(PROD, "10.0.1.2", "10.0.1.2", "node2"),
+                            KnownNames.Host.of(TEST, "10.0.2.7", "10.0.2.7", "node7")),
                     () -> true));
     private static final List<String> PIECES = List.of(
             ("replace repalce member move to on stop stpo approve aprove deny 7f3a91c2 because please not node2 node7"
@@ -32,7 +32,7 @@ final class AnyTextTest {
                     .split(" ", -1));
 
     private static ParsedCommand meaning(String text) {
-        return COLLOQUIAL.meaning(Colloquial.command(GRAMMAR, text), text);
+        return COLLOQUIAL.interpret(FreeTextParser.parseCommand(GRAMMAR, text), text);
     }
 
     @Test
@@ -42,14 +42,14 @@ final class AnyTextTest {
             var text = random.ints(1 + random.nextInt(6), 0, PIECES.size())
                     .mapToObj(PIECES::get)
                     .collect(Collectors.joining(" "));
-            var parsed = Colloquial.command(GRAMMAR, text);
-            var meant = COLLOQUIAL.meaning(parsed, text);
+            var parsed = FreeTextParser.parseCommand(GRAMMAR, text);
+            var meant = COLLOQUIAL.interpret(parsed, text);
             if (!meant.equals(parsed)) {
                 assertThat(meant)
                         .as(text)
                         .isInstanceOfAny(
-                                ParsedCommand.Question.class,
-                                ParsedCommand.Inquiry.class,
+                                ParsedCommand.BotQuestion.class,
+                                ParsedCommand.ClusterQuestion.class,
                                 ParsedCommand.Objection.class,
                                 ParsedCommand.NotUnderstood.class);
             }
@@ -76,7 +76,7 @@ final class AnyTextTest {
                         "is etcd ")
                 .forEach(piece -> {
                     var began = threads.getCurrentThreadCpuTime();
-                    assertThat(meaning(Passwords.hidden("etcdctl --user " + piece.repeat(61_000 / piece.length()))))
+                    assertThat(meaning(PasswordMasker.mask("etcdctl --user " + piece.repeat(61_000 / piece.length()))))
                             .isNotNull();
                     assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - began))
                             .as(piece)
@@ -96,7 +96,7 @@ final class AnyTextTest {
     void in_a_room_with_two_clusters_the_member_tells_which_one_is_meant() {
         assertThat(meaning("is node7 ok?"))
                 .isInstanceOfSatisfying(
-                        ParsedCommand.Inquiry.class,
+                        ParsedCommand.ClusterQuestion.class,
                         asked -> assertThat(asked.cluster()).contains(TEST));
         assertThat(meaning("replace node2"))
                 .isInstanceOfSatisfying(

@@ -40,8 +40,8 @@ class GrammarTest {
         return grammar().parse(line);
     }
 
-    private static ParsedCommand.Wanted replace(String word, Optional<String> reason, boolean preview) {
-        return new ParsedCommand.Wanted(
+    private static ParsedCommand.PlanRequest replace(String word, Optional<String> reason, boolean preview) {
+        return new ParsedCommand.PlanRequest(
                 "replace-member", Optional.empty(), Map.of("X", new Ask.ForMember(new Target(word))), reason, preview);
     }
 
@@ -125,14 +125,14 @@ class GrammarTest {
             })
     void a_version_is_parsed_as_people_say_it(String line) {
         assertThat(parse(line))
-                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.UPGRADE, Optional.empty(), "3.6"));
+                .isEqualTo(new ParsedCommand.BotQuestion(ParsedCommand.QuestionKind.UPGRADE, Optional.empty(), "3.6"));
     }
 
     @Test
     void a_check_of_an_upgrade_wants_one_version_and_may_name_a_cluster() {
         assertThat(parse("check upgrade v3.6.17 on prod-eu"))
-                .isEqualTo(new ParsedCommand.Question(
-                        ParsedCommand.Kind.UPGRADE, Optional.of(new ClusterName("prod-eu")), "v3.6.17"));
+                .isEqualTo(new ParsedCommand.BotQuestion(
+                        ParsedCommand.QuestionKind.UPGRADE, Optional.of(new ClusterName("prod-eu")), "v3.6.17"));
         assertThat(parse("check upgrade")).isInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(parse("check upgrade 3.5 3.6")).isInstanceOf(ParsedCommand.NotUnderstood.class);
     }
@@ -154,7 +154,8 @@ class GrammarTest {
             strings = {"stop!", "Stop.", "\"stop\"", "\u201cstop\u201d", "`stop`", "stop !", "stop \"\"", "stop \""})
     void whoever_shouts_stop_is_handled(String line) {
         assertThat(parse(line))
-                .isEqualTo(new ParsedCommand.Control(ParsedCommand.Order.STOP, Optional.empty(), Optional.empty()));
+                .isEqualTo(
+                        new ParsedCommand.RunControl(ParsedCommand.RunAction.STOP, Optional.empty(), Optional.empty()));
     }
 
     /// Hosts are given the way cards, alerts and phones write them.
@@ -218,14 +219,14 @@ class GrammarTest {
         var name = Optional.of(new ClusterName("prod-eu"));
         assertThat(parse("health on prod-eu"))
                 .isInstanceOfSatisfying(
-                        ParsedCommand.Inquiry.class,
+                        ParsedCommand.ClusterQuestion.class,
                         asked -> assertThat(asked.cluster()).isEqualTo(name));
         assertThat(parse("stop ON prod-eu"))
-                .isEqualTo(new ParsedCommand.Control(ParsedCommand.Order.STOP, Optional.empty(), name));
+                .isEqualTo(new ParsedCommand.RunControl(ParsedCommand.RunAction.STOP, Optional.empty(), name));
         assertThat(parse("approve 7f3a on prod-eu because yes"))
                 .isEqualTo(new ParsedCommand.Approve("7f3a", Optional.of("yes"), name));
         assertThat(parse("preview replace member node2 on prod-eu"))
-                .isEqualTo(new ParsedCommand.Wanted(
+                .isEqualTo(new ParsedCommand.PlanRequest(
                         "replace-member",
                         name,
                         Map.of("X", new Ask.ForMember(new Target("node2"))),
@@ -236,7 +237,7 @@ class GrammarTest {
     @Test
     void a_phrase_with_two_slots_and_a_word_between_them_fills_both() {
         assertThat(parse("move member node2 TO 10.0.1.9"))
-                .isEqualTo(new ParsedCommand.Wanted(
+                .isEqualTo(new ParsedCommand.PlanRequest(
                         "move-member",
                         Optional.empty(),
                         Map.of(

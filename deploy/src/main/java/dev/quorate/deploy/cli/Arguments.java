@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.command.Suggestion;
+import dev.quorate.core.command.TypoMatcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -114,7 +114,7 @@ final class Arguments {
         var what = isOption
                 ? "Unknown option"
                 : command.getSubcommands().isEmpty() ? "Unexpected argument" : "Unknown command";
-        var guess = Suggestion.among(word, known)
+        var guess = TypoMatcher.findNearest(word, known)
                 .filter(meant -> !meant.equals(word))
                 .map(meant -> " Did you mean `" + meant + "`?");
         return wrong(command, what + " `" + word + "`." + guess.orElse(""));

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.command.Durations;
+import dev.quorate.core.command.DurationParser;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.record.IncidentList;
 import dev.quorate.deploy.record.RunList;
@@ -44,12 +44,12 @@ record RecordListCommand(Arguments given, Clock clock, Streams streams) implemen
     }
 
     private Instant since(String text) {
-        var ambiguity = Durations.ambiguity(text);
+        var ambiguity = DurationParser.findAmbiguity(text);
         if (ambiguity.isPresent()) {
             throw given.wrong("--since " + ambiguity.get() + ".");
         }
         try {
-            return Durations.parse(text)
+            return DurationParser.parse(text)
                     .map(ago -> clock.now().minus(ago))
                     .orElseGet(() -> Instant.parse(text.contains(":") ? text : text + "T00:00:00Z"));
         } catch (DateTimeParseException _) {

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.yaml;
 
-import dev.quorate.core.command.Durations;
+import dev.quorate.core.command.DurationParser;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -169,11 +169,11 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     public Duration duration(Duration least, Duration most, String wanted) {
         var text = text(wanted);
         // Nobody means months for a setting that ends at a day.
-        var ambiguity = Durations.ambiguity(text).filter(_ -> most.toDays() > 1);
+        var ambiguity = DurationParser.findAmbiguity(text).filter(_ -> most.toDays() > 1);
         if (ambiguity.isPresent()) {
             throw wrong(ambiguity.get());
         }
-        var time = Durations.parse(text).orElseThrow(() -> wrong("not a duration; write " + wanted));
+        var time = DurationParser.parse(text).orElseThrow(() -> wrong("not a duration; write " + wanted));
         if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
             throw wrong("too short or too long; write " + wanted);
         }

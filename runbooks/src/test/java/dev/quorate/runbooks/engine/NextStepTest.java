@@ -257,7 +257,7 @@ class NextStepTest {
                 "restore cluster from latest"
             })
     void an_advised_command_is_planned_as_the_typed_one(String typed) {
-        var wanted = (ParsedCommand.Wanted) new Grammar(Runbooks.all()).parse(typed);
+        var planRequest = (ParsedCommand.PlanRequest) new Grammar(Runbooks.all()).parse(typed);
         var command = BotCommand.parse(typed);
 
         assertThat(command.typed()).isEqualTo(typed);
@@ -265,8 +265,8 @@ class NextStepTest {
                 .filteredOn(runbook -> runbook.phrase().head().equals(command.phraseStart()))
                 .singleElement()
                 .satisfies(runbook -> {
-                    assertThat(runbook.name()).isEqualTo(wanted.runbook());
-                    assertThat(Grammar.slots(runbook.phrase(), command)).isEqualTo(wanted.slots());
+                    assertThat(runbook.name()).isEqualTo(planRequest.runbook());
+                    assertThat(Grammar.fillSlots(runbook.phrase(), command)).isEqualTo(planRequest.slots());
                 });
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.FreeTextParser;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Known;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.InformalDecision;
+import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.command.Prefaced;
-import dev.quorate.core.command.RunWish;
+import dev.quorate.core.question.PrefacedQuestion;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
 import java.io.IOException;
@@ -29,10 +29,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PhrasesTest {
     private static final ClusterName PROD = new ClusterName("prod-eu");
     private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
-    private static final Known KNOWN = new Known(
+    private static final KnownNames KNOWN = new KnownNames(
             List.of(PROD),
             IntStream.rangeClosed(1, 3)
-                    .mapToObj(n -> Known.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
+                    .mapToObj(n ->
+                            KnownNames.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
                     .toList(),
             () -> false);
     private static final ClusterState SEEN = Scene.of(3).state();
@@ -60,18 +61,18 @@ final class PhrasesTest {
 
     /// docs/reference/commands.md pins the summaries already.
     private static String withoutSummaries(String why) {
-        return GRAMMAR.offers().stream()
-                .map(Offer::summary)
+        return GRAMMAR.forms().stream()
+                .map(CommandForm::summary)
                 .reduce(why, (text, summary) -> text.replace(summary, "[..]"));
     }
 
     private static String meaning(String typed) {
-        return switch (new Colloquial(GRAMMAR, KNOWN)
-                .meaning(Colloquial.command(GRAMMAR, typed.replace('\n', ' ')), typed)) {
-            case ParsedCommand.Inquiry inquiry ->
-                "answers " + inquiry.question().phrase().head()
-                        + inquiry.member().map(member -> " " + member).orElse("")
-                        + (inquiry.question() instanceof Prefaced prefaced
+        return switch (new FreeTextParser(GRAMMAR, KNOWN)
+                .interpret(FreeTextParser.parseCommand(GRAMMAR, typed.replace('\n', ' ')), typed)) {
+            case ParsedCommand.ClusterQuestion clusterQuestion ->
+                "answers " + clusterQuestion.question().phrase().head()
+                        + clusterQuestion.member().map(member -> " " + member).orElse("")
+                        + (clusterQuestion.question() instanceof PrefacedQuestion prefaced
                                 ? ", after: " + prefaced.firstLine().apply(SEEN)
                                 : "");
             case ParsedCommand.Objection objection ->
@@ -81,11 +82,11 @@ final class PhrasesTest {
                                 .sorted()
                                 .map(" to "::concat)
                                 .collect(Collectors.joining());
-            case ParsedCommand.Question question ->
+            case ParsedCommand.BotQuestion question ->
                 ("answers " + question.kind().name().toLowerCase(Locale.ROOT) + " " + question.word()).strip();
-            case ParsedCommand.Wanted wanted -> "ASKS FOR " + wanted.runbook();
+            case ParsedCommand.PlanRequest planRequest -> "ASKS FOR " + planRequest.runbook();
             case ParsedCommand.NotUnderstood no ->
-                RunWish.of(typed)
+                InformalDecision.of(typed)
                         .map(wish -> "advises on the open plans: " + wish)
                         .orElse(withoutSummaries(no.refusal().why()) + " "
                                 + no.refusal().instead() + (no.buttons().isEmpty() ? "" : " " + no.buttons()));

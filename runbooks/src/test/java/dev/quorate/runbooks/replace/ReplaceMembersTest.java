@@ -118,13 +118,13 @@ class ReplaceMembersTest {
                                 "Replace member a, b on prod",
                                 "preview replace member a,b because x")
                         .map(grammar::parse))
-                .allMatch(parsed -> parsed instanceof ParsedCommand.Wanted wanted
-                        && wanted.runbook().equals("replace-members"));
+                .allMatch(parsed -> parsed instanceof ParsedCommand.PlanRequest planRequest
+                        && planRequest.runbook().equals("replace-members"));
         assertThat(Stream.of("replace member a", "replace member a, because b,c with d")
                         .map(grammar::parse))
-                .allMatch(parsed -> parsed instanceof ParsedCommand.Wanted wanted
-                        && wanted.runbook().equals("replace-member"));
-        assertThat(grammar.parse("replace member a, disk is dead")).isNotInstanceOf(ParsedCommand.Wanted.class);
+                .allMatch(parsed -> parsed instanceof ParsedCommand.PlanRequest planRequest
+                        && planRequest.runbook().equals("replace-member"));
+        assertThat(grammar.parse("replace member a, disk is dead")).isNotInstanceOf(ParsedCommand.PlanRequest.class);
     }
 
     static Stream<Refused> cases() {

@@ -93,6 +93,8 @@ public record RunbookCall(Runbook runbook, String line, Scene scene) {
                                 .map(Cure::words))
                 .flatMap(words -> Pattern.compile("`([^`]+)`").matcher(words).results())
                 .map(found -> found.group(1));
-        assertThat(quoted).as(remedy.text()).noneMatch(text -> grammar.parse(text) instanceof ParsedCommand.Wanted);
+        assertThat(quoted)
+                .as(remedy.text())
+                .noneMatch(text -> grammar.parse(text) instanceof ParsedCommand.PlanRequest);
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.command.Passwords;
+import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
@@ -137,7 +137,7 @@ final class ClientConnection {
     private void pass(Membership at, String text) {
         var place = new Place(at.name(), newThread());
         sendQueue.put(server.acknowledgement(place.thread()));
-        at.room().relay(sendQueue, server.said(place, who(at), Passwords.hidden(text)));
+        at.room().relay(sendQueue, server.said(place, who(at), PasswordMasker.mask(text)));
         try {
             handler.handle(new Incoming(account(at), place, text));
         } catch (RuntimeException e) {

@@ -10,7 +10,7 @@ import dev.quorate.chat.discord.cards.ComponentRendering;
 import dev.quorate.chat.discord.inbound.Completion;
 import dev.quorate.chat.discord.inbound.DiscordListener;
 import dev.quorate.chat.discord.inbound.Gateway;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.plan.Refusal;
@@ -32,7 +32,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
     private Optional<Gateway> gateway = Optional.empty();
 
     /// The subcommands of `/quorate`, and the completion for their options.
-    public record Commands(List<Offer> offers, Completion completion) {
+    public record Commands(List<CommandForm> offers, Completion completion) {
         public Commands {
             offers = List.copyOf(offers);
         }

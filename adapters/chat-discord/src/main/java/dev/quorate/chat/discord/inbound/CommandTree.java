@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.core.command.Field;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.FormField;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Phrase;
 import java.util.ArrayList;
@@ -21,9 +21,9 @@ import net.dv8tion.jda.api.interactions.commands.build.SubcommandGroupData;
 import net.dv8tion.jda.api.utils.data.DataArray;
 import net.dv8tion.jda.api.utils.data.DataObject;
 
-/// The grammar as slash commands, with an option for each argument. Discord allows 25 names on a level, and both levels
-/// of `/quorate` are full of released ones. So its lists are fixed, and every other command is a slash command of its
-/// own, such as `/quorate-add-members`. No command's path depends on which others there are.
+/// The grammar as slash commands, with an option for each argument. Discord allows 25 names on a level, and both
+/// levels of `/quorate` are full of released ones. So its lists are fixed, and every other command is a slash command
+/// of its own, such as `/quorate-add-members`. No command's path depends on which others there are.
 ///
 /// An app may have a global command beside a guild's command of the same name, and Discord lists the subcommands of
 /// both. So a global `/quorate` holds the released names that the guild's has no room for.
@@ -93,25 +93,25 @@ final class CommandTree {
     private static final int LONGEST_TEXT = 100;
     private static final int LONGEST_VALUE = 500;
 
-    private final Map<String, Offer> byName = new LinkedHashMap<>();
+    private final Map<String, CommandForm> byName = new LinkedHashMap<>();
 
-    CommandTree(List<Offer> offers) {
-        for (var offer : offers) {
-            if (byName.put(offer.head().replace(' ', '-'), offer) != null) {
-                throw new IllegalArgumentException("two commands begin with `" + offer.head() + "`");
+    CommandTree(List<CommandForm> offers) {
+        for (var commandForm : offers) {
+            if (byName.put(commandForm.head().replace(' ', '-'), commandForm) != null) {
+                throw new IllegalArgumentException("two commands begin with `" + commandForm.head() + "`");
             }
         }
     }
 
     /// Finds a command by Discord's full name for it, such as `quorate more save-snapshot` or `quorate-add-members`.
-    Optional<Offer> find(String fullName) {
+    Optional<CommandForm> find(String fullName) {
         var start = fullName.startsWith(PREFIX) ? PREFIX.length() : fullName.lastIndexOf(' ') + 1;
         return Optional.ofNullable(byName.get(fullName.substring(start)));
     }
 
-    Optional<Field> field(String fullName, String option) {
+    Optional<FormField> field(String fullName, String option) {
         return find(fullName)
-                .flatMap(offer -> offer.fields().stream()
+                .flatMap(commandForm -> commandForm.fields().stream()
                         .filter(field -> field.name().equals(option))
                         .findFirst());
     }
@@ -163,12 +163,13 @@ final class CommandTree {
                 .toList();
     }
 
-    private static SubcommandData subcommand(String name, Offer offer) {
-        return new SubcommandData(name, Escaped.cut(offer.summary(), LONGEST_TEXT))
-                .addOptions(offer.fields().stream().map(CommandTree::option).toList());
+    private static SubcommandData subcommand(String name, CommandForm commandForm) {
+        return new SubcommandData(name, Escaped.cut(commandForm.summary(), LONGEST_TEXT))
+                .addOptions(
+                        commandForm.fields().stream().map(CommandTree::option).toList());
     }
 
-    private static OptionData option(Field field) {
+    private static OptionData option(FormField field) {
         return new OptionData(
                         OptionType.STRING,
                         field.name(),

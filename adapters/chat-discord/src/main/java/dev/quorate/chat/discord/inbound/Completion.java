@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.plan.Phrase;
 import java.util.List;
 import java.util.Optional;
@@ -10,5 +10,5 @@ import java.util.Optional;
 public interface Completion {
     /// - `room`: the room as a Place names it
     /// - `cluster`: the value of the command's cluster option
-    List<Candidate> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed);
+    List<CompletionItem> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed);
 }

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Tokens;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -16,7 +16,7 @@ import java.util.Set;
 /// - `offers`: the commands that `/quorate` has
 public record DiscordListener(
         Set<String> guilds,
-        List<Offer> offers,
+        List<CommandForm> offers,
         Completion completion,
         MessageHandler handler,
         MessageIndex messageIndex,

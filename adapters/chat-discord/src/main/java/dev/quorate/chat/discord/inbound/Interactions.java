@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.MessageHandler;
@@ -27,7 +27,8 @@ record Interactions(
     private static final int SHOWN = 300;
 
     void commanded(SlashCommandInteraction command) {
-        var sentence = tree.find(command.getFullCommandName()).map(offer -> offer.sentence(filled(command)));
+        var sentence =
+                tree.find(command.getFullCommandName()).map(commandForm -> commandForm.toCommandText(filled(command)));
         var user = command.getUser();
         if (user.isBot() || user.isSystem() || sentence.isEmpty()) {
             answers.refused(
@@ -61,8 +62,9 @@ record Interactions(
 
     /// Suggests values only in our rooms, because the names of clusters and members are not for everybody.
     void completing(CommandAutoCompleteInteraction typing) {
-        var choices =
-                Origin.of(typing, guilds) instanceof Origin.Room room ? choices(typing, room) : List.<Candidate>of();
+        var choices = Origin.of(typing, guilds) instanceof Origin.Room room
+                ? choices(typing, room)
+                : List.<CompletionItem>of();
         answers.choices(
                 typing,
                 choices.stream()
@@ -73,7 +75,7 @@ record Interactions(
                         .toList());
     }
 
-    private List<Candidate> choices(CommandAutoCompleteInteraction typing, Origin.Room room) {
+    private List<CompletionItem> choices(CommandAutoCompleteInteraction typing, Origin.Room room) {
         var typed = typing.getFocusedOption();
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
         return tree.field(typing.getFullCommandName(), typed.getName())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Offer;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -27,7 +27,7 @@ final class CommandTreeTest {
 
     @Test
     void each_command_is_a_subcommand_of_one_word_with_its_options() {
-        var tree = new CommandTree(Listener.grammar().offers());
+        var tree = new CommandTree(Listener.grammar().forms());
         var data = tree.inGuild().getFirst();
         assertThat(data.getName()).isEqualTo("quorate");
         assertThat(data.getSubcommands())
@@ -38,16 +38,16 @@ final class CommandTreeTest {
                 .extracting(option ->
                         option.getName() + (option.isRequired() ? "!" : "") + (option.isAutoComplete() ? "?" : ""))
                 .containsExactly("member!?", "cluster?", "reason");
-        assertThat(tree.find("quorate replace-member")).map(Offer::head).contains("replace member");
+        assertThat(tree.find("quorate replace-member")).map(CommandForm::head).contains("replace member");
         assertThat(tree.find("quorate replace")).isEmpty();
     }
 
     @Test
     void new_commands_stand_alone_and_move_no_other() {
-        var tree = new CommandTree(grammar(60, "replace", "add", "move").offers());
+        var tree = new CommandTree(grammar(60, "replace", "add", "move").forms());
 
         assertThat(tree.inGuild().getFirst().toData().toString())
-                .isEqualTo(new CommandTree(grammar(0).offers())
+                .isEqualTo(new CommandTree(grammar(0).forms())
                         .inGuild()
                         .getFirst()
                         .toData()
@@ -55,19 +55,19 @@ final class CommandTreeTest {
         assertThat(tree.inGuild())
                 .filteredOn(command -> command.getName().contains("-thing-"))
                 .hasSize(60);
-        assertThat(tree.find("quorate-add-thing-13")).map(Offer::head).contains("add thing 13");
+        assertThat(tree.find("quorate-add-thing-13")).map(CommandForm::head).contains("add thing 13");
         assertThat(tree.field("quorate-add-thing-13", "member")).isPresent();
     }
 
     @Test
     void too_many_commands_are_refused() {
-        assertThatThrownBy(() -> new CommandTree(grammar(100, "replace").offers()).inGuild())
+        assertThatThrownBy(() -> new CommandTree(grammar(100, "replace").forms()).inGuild())
                 .hasMessageContaining("100 slash commands");
     }
 
     @Test
     void a_long_name_is_refused_and_not_cut() {
-        assertThatThrownBy(() -> new CommandTree(grammar(1, "x".repeat(17)).offers()).inGuild())
+        assertThatThrownBy(() -> new CommandTree(grammar(1, "x".repeat(17)).forms()).inGuild())
                 .hasMessageContaining("32");
     }
 
@@ -75,7 +75,7 @@ final class CommandTreeTest {
     void a_wordysummary_is_cut_to_what_discord_shows() {
         var wordy = new Named("x", Phrase.of("replace member X:MEMBER"), "very ".repeat(40) + "long");
         var data =
-                new CommandTree(new Grammar(List.of(wordy)).offers()).inGuild().getFirst();
+                new CommandTree(new Grammar(List.of(wordy)).forms()).inGuild().getFirst();
         assertThat(data.getSubcommands().getFirst().getDescription())
                 .hasSizeLessThanOrEqualTo(100)
                 .endsWith("[cut]");

@@ -9,7 +9,7 @@ import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
-import dev.quorate.core.command.Field;
+import dev.quorate.core.command.FormField;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.PromptHandler;
@@ -137,22 +137,22 @@ final class DiscordListenerTest {
     void each_command_filled_in_is_parsed_as_its_sentence() {
         var filled = new HashMap<String, Integer>();
         var paths = new HashMap<String, String>();
-        for (var command : new CommandTree(Listener.grammar().offers()).inGuild()) {
+        for (var command : new CommandTree(Listener.grammar().forms()).inGuild()) {
             paths.put(command.getName().replace("quorate-", ""), "quorate-");
             command.getSubcommands().forEach(sub -> paths.put(sub.getName(), "quorate "));
         }
-        for (var offer : Listener.grammar().offers()) {
+        for (var commandForm : Listener.grammar().forms()) {
             var values = new ArrayList<Object>();
             var map = new HashMap<String, String>();
-            offer.fields().forEach(field -> {
+            commandForm.fields().forEach(field -> {
                 map.put(field.name(), sample(field));
                 values.add(field.name());
                 values.add(sample(field));
             });
-            var name = offer.head().replace(' ', '-');
+            var name = commandForm.head().replace(' ', '-');
             var used = alice.commands(ROOM, paths.getOrDefault(name, "quorate more ") + name, values.toArray());
             used.awaitAnswer();
-            filled.merge(offer.sentence(map), 1, Integer::sum);
+            filled.merge(commandForm.toCommandText(map), 1, Integer::sum);
         }
 
         assertThat(listener.texts()).containsExactlyInAnyOrderElementsOf(filled.keySet());
@@ -355,7 +355,7 @@ final class DiscordListenerTest {
         return answer.path("data").path("content").asText();
     }
 
-    private static String sample(Field field) {
+    private static String sample(FormField field) {
         return switch (field.kind()) {
             case MEMBER, ADDRESS -> "10.0.1.2";
             case MEMBERS -> "10.0.1.3, 10.0.1.4";

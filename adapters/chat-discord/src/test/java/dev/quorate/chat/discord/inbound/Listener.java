@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.api.Tokens;
 import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.layout.ButtonId;
@@ -72,7 +72,7 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
         rest = Optional.of(calls);
         var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         return new DiscordListener(
-                        Set.of(FakeDiscord.GUILD), grammar().offers(), this, this, this, this, new Tokens(clock), clock)
+                        Set.of(FakeDiscord.GUILD), grammar().forms(), this, this, this, this, new Tokens(clock), clock)
                 .through(address, calls, breaker);
     }
 
@@ -153,8 +153,9 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     }
 
     @Override
-    public List<Candidate> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
-        return List.of(new Candidate("10.0.1.2", kind + " in " + room + " of " + cluster.orElse("any") + ", " + typed));
+    public List<CompletionItem> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+        return List.of(
+                new CompletionItem("10.0.1.2", kind + " in " + room + " of " + cluster.orElse("any") + ", " + typed));
     }
 
     private static Modal modal(ButtonId button, String digest, String... inputs) {

@@ -46,7 +46,7 @@ final class SlowStoreTest {
                 Optional.of(discord.gatewayUrl()),
                 new Token(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD));
-        var commands = new DiscordChat.Commands(Listener.grammar().offers(), new Listener());
+        var commands = new DiscordChat.Commands(Listener.grammar().forms(), new Listener());
         var needs = new RemoteChat.Needs(
                 new MemoryJournal().store(), _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), new WallClock());
         try (var chat = new DiscordChat(settings, commands, needs)) {

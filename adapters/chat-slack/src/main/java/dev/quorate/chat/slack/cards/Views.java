@@ -8,8 +8,8 @@ import com.slack.api.model.block.element.StaticSelectElement;
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewSubmit;
 import com.slack.api.model.view.ViewTitle;
-import dev.quorate.core.command.Candidate;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
@@ -34,7 +34,11 @@ public final class Views {
 
     /// Builds the form. Each input is named after a field of an Offer. `reason` is the initial text of its input.
     public static View ask(
-            String channel, List<Offer> offers, List<Candidate> clusters, List<Candidate> members, String reason) {
+            String channel,
+            List<CommandForm> offers,
+            List<CompletionItem> clusters,
+            List<CompletionItem> members,
+            String reason) {
         var text = PlainTextInputElement.builder().actionId("reason").maxLength(LONGEST_REASON);
         if (!reason.isBlank()) {
             text.initialValue(Escaped.cut(Escaped.forChat(reason), LONGEST_REASON));
@@ -56,7 +60,7 @@ public final class Views {
                                 "command",
                                 "What to do",
                                 offers.stream()
-                                        .map(offer -> Candidate.of(offer.head()))
+                                        .map(commandForm -> CompletionItem.of(commandForm.head()))
                                         .toList()),
                         menu("cluster", "Cluster", clusters),
                         menu("member", "Member", members),
@@ -69,7 +73,7 @@ public final class Views {
                 .build();
     }
 
-    private static LayoutBlock menu(String id, String label, List<Candidate> candidates) {
+    private static LayoutBlock menu(String id, String label, List<CompletionItem> candidates) {
         var options = candidates.stream()
                 .filter(one -> one.value().length() <= 2 * LONGEST_OPTION)
                 .limit(MOST_OPTIONS)

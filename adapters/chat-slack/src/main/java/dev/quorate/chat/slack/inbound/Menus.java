@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.inbound;
 
-import dev.quorate.core.command.Candidate;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
+import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Phrase;
@@ -14,8 +14,8 @@ import java.util.function.Function;
 
 /// What forms and the Home tab offer. `candidates` takes the room.
 public record Menus(
-        List<Offer> offers,
-        BiFunction<Phrase.Kind, String, List<Candidate>> candidates,
+        List<CommandForm> offers,
+        BiFunction<Phrase.Kind, String, List<CompletionItem>> candidates,
         Function<People.Account, Map<String, List<Card>>> overview) {
     /// The empty menus of a standby bot.
     public static final Menus NONE = new Menus(List.of(), (_, _) -> List.of(), _ -> Map.of());

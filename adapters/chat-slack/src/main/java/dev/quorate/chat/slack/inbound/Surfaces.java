@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.WebApi;
 import dev.quorate.chat.slack.cards.Views;
-import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.layout.ButtonId;
@@ -77,12 +77,12 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
     }
 
     /// Returns the requests for a plan that take a member and require no field that the form lacks.
-    private List<Offer> asks() {
+    private List<CommandForm> asks() {
         return menus.offers().stream()
-                .filter(offer -> offer.asks()
-                        && offer.fields().stream()
+                .filter(commandForm -> commandForm.requestsPlan()
+                        && commandForm.fields().stream()
                                 .anyMatch(field -> field.name().equals("member"))
-                        && offer.fields().stream()
+                        && commandForm.fields().stream()
                                 .allMatch(field -> !field.required() || IN_FORM.contains(field.name())))
                 .toList();
     }

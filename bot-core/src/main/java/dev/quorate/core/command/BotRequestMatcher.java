@@ -5,96 +5,99 @@ import java.util.regex.Pattern;
 
 /// Finds requests that are about the people and the bot, not about etcd: a dry run, quiet, a call, the web page, a
 /// summary, an acknowledgement.
-record Errands(Sentence sentence, Replies replies) {
+record BotRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final String ALERTS = "(?:alert|notif|messag|pag|ping|call|spam|nag|noise|remind|post)\\w*";
 
-    private static final Pattern DRY_RUN = Sentence.whole("dry ?run|simulat\\w+|preview|pretend|rehearse"
+    private static final Pattern DRY_RUN = Sentence.wholeWords("dry ?run|simulat\\w+|preview|pretend|rehearse"
             + "|without (?:actually )?(?:running|doing|changing|executing|applying|touching)"
             + "|(?:show|see|list|what are) (?:\\S+ ){0,2}steps|what (?:steps|commands) would");
-    private static final Pattern WHAT_IF = Sentence.whole("what (?:\\S+ ){0,3}(?:would|will|happens|if)");
-    private static final Pattern QUIET = Sentence.whole(Sentence.ORDER
+    private static final Pattern WHAT_IF = Sentence.wholeWords("what (?:\\S+ ){0,3}(?:would|will|happens|if)");
+    private static final Pattern QUIET = Sentence.wholeWords(Sentence.ORDER
             + "(?:mute|snooze|shush|hush|shut up|(?:pipe|calm|quiet) down|(?:be|keep|stay) (?:quiet|silent)|silence(?!"
             + " .*alarm))"
             + "|" + Sentence.ORDER + "(?:stop|quit|dont|do not|no more|enough|turn off|disable|pause|suppress)"
             + " (?:(?:the|these|your|all|with|sending) ){0,2}" + ALERTS);
-    private static final Pattern CALL = Sentence.whole("(?:" + Sentence.ORDER + "|^(?:can )?(?:somebody|someone) )"
+    private static final Pattern CALL = Sentence.wholeWords("(?:" + Sentence.ORDER + "|^(?:can )?(?:somebody|someone) )"
             + "(?:wake|ping|call|page|phone|ring|notify|text|contact|escalate)(?= (?!@|etcd|cluster|fails|times|is))"
             + "|^escalate|out of bed|wake (?:\\S+ ){0,3}up");
-    private static final Pattern PAGE = Sentence.whole("dashboard|browser|gui|ui|web ?(?:page|site|ui|interface)"
+    private static final Pattern PAGE = Sentence.wholeWords("dashboard|browser|gui|ui|web ?(?:page|site|ui|interface)"
             + "|status page|(?:open|show|see|wheres|where is|to|for) (?:me )?(?:the|your) page|(?:the|a) link$|^link$");
-    private static final Pattern SUMMARY = Sentence.whole("summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$"
+    private static final Pattern SUMMARY = Sentence.wholeWords("summary|summari[sz]e|sum (?:\\S+ )?up|recap|tl ?dr|^tl$"
             + "|handover|(?:catch|fill|brief) (?:me|us)|up to speed|what (?:did|have) (?:i|we) miss(?:ed)?");
-    private static final Pattern ACKNOWLEDGED = Sentence.whole(
+    private static final Pattern ACKNOWLEDGED = Sentence.wholeWords(
             "^(?:ack|acked|acking|acknowledged?|roger|noted)|^(?:(?:ok|im|i am|ill|i will|i|ive|we are|were)"
                 + " ){0,2}(?:on (?:it|this)|got (?:it|this)|investigating|(?:looking|checking)(?: (?:into|at))?(?: it|"
                 + " this)?|(?:take|taking|handle|handling) (?:it|this|over))$");
 
-    Optional<ParsedCommand> find() {
-        return dryRun().or(this::quiet).or(this::call).or(() -> reportsTrouble() ? Optional.empty() : harmless());
+    Optional<ParsedCommand> match() {
+        return matchDryRun()
+                .or(this::matchQuiet)
+                .or(this::matchCall)
+                .or(() -> reportsFault() ? Optional.empty() : matchPageOrSummary());
     }
 
     /// `what happens if node2 dies` names no plan, and is a question about the cluster.
-    Optional<ParsedCommand> dryRun() {
-        var isAsked = sentence.says(DRY_RUN);
-        return new Wishes(sentence, replies)
-                .mentioned()
-                .filter(_ -> isAsked || sentence.says(WHAT_IF))
+    Optional<ParsedCommand> matchDryRun() {
+        var isAsked = sentence.matchesTyped(DRY_RUN);
+        return new PlanRequestMatcher(sentence, replies)
+                .findMentionedPlan()
+                .filter(_ -> isAsked || sentence.matchesTyped(WHAT_IF))
                 .map(command -> replies.offer("preview " + command))
-                .or(() -> Optional.of(replies.advice(
+                .or(() -> Optional.of(replies.advise(
                                 "`preview` shows a plan with all its commands, and runs nothing.",
                                 "Put it before a plan's command, as in `preview defragment cluster`.",
                                 "help"))
                         .filter(_ -> isAsked));
     }
 
-    Optional<ParsedCommand> quiet() {
-        return sentence.says(QUIET) ? Optional.of(keepQuiet()) : Optional.empty();
+    Optional<ParsedCommand> matchQuiet() {
+        return sentence.matchesTyped(QUIET) ? Optional.of(adviseQuiet()) : Optional.empty();
     }
 
-    private ParsedCommand keepQuiet() {
-        var time = Durations.firstIn(String.join(" ", sentence.typed())).orElse("1h");
-        return replies.advice(
+    private ParsedCommand adviseQuiet() {
+        var time = DurationParser.findFirst(String.join(" ", sentence.typed())).orElse("1h");
+        return replies.advise(
                 "These words do not silence me.",
-                "To keep me from calling anybody for " + time + ", say `" + replies.here("quiet " + time) + "`.");
+                "To keep me from calling anybody for " + time + ", say `" + replies.addCluster("quiet " + time) + "`.");
     }
 
     /// Whoever asks for a call must learn that nobody was called, even beside a cry for help.
-    private Optional<ParsedCommand> call() {
+    private Optional<ParsedCommand> matchCall() {
         var nobody = "I have called nobody: I cannot wake or page people on request.";
         return Optional.of(
-                        reportsTrouble()
-                                ? replies.diagnosisAfter(nobody, sentence.member())
-                                : replies.advice(
+                        reportsFault()
+                                ? replies.diagnoseWithPreface(nobody, sentence.onlyKnownHost())
+                                : replies.advise(
                                         nobody,
                                         "Mention them here, or use your pager. `approvers` lists who can approve.",
                                         "approvers"))
-                .filter(_ -> sentence.says(CALL));
+                .filter(_ -> sentence.matchesTyped(CALL));
     }
 
-    private Optional<ParsedCommand> harmless() {
-        if (sentence.says(PAGE)) {
+    private Optional<ParsedCommand> matchPageOrSummary() {
+        if (sentence.matchesTyped(PAGE)) {
             return Optional.of(replies.grammar().parse("page"));
         }
-        if (sentence.says(SUMMARY)) {
+        if (sentence.matchesTyped(SUMMARY)) {
             return Optional.of(
                     replies.known().hasOpenRun().getAsBoolean()
                             ? replies.answer("brief")
-                            : replies.diagnosisAfter(
-                                    "No plan is open, and `history` lists the last ones.", sentence.member()));
+                            : replies.diagnoseWithPreface(
+                                    "No plan is open, and `history` lists the last ones.", sentence.onlyKnownHost()));
         }
-        return acknowledgement();
+        return matchAck();
     }
 
     /// `got it` may answer anything, and must not end the calls by accident.
-    Optional<ParsedCommand> acknowledgement() {
-        return Optional.of(replies.advice(
+    Optional<ParsedCommand> matchAck() {
+        return Optional.of(replies.advise(
                         "These words do not take an incident.",
-                        "If you are on it, say `" + replies.here("ack") + "`.",
+                        "If you are on it, say `" + replies.addCluster("ack") + "`.",
                         "ack"))
-                .filter(_ -> sentence.says(ACKNOWLEDGED) && !sentence.has("what|why|how|who|help"));
+                .filter(_ -> sentence.matchesTyped(ACKNOWLEDGED) && !sentence.hasTerm("what|why|how|who|help"));
     }
 
-    private boolean reportsTrouble() {
-        return new Topics(sentence, replies).reportsTrouble();
+    private boolean reportsFault() {
+        return new QuestionMatcher(sentence, replies).reportsFault();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class CandidateTest {
+final class CompletionItemTest {
     @ParameterizedTest
     @CsvSource({
         "'', true",
@@ -17,19 +17,21 @@ final class CandidateTest {
         "node3, false",
     })
     void it_fits_the_beginning_of_its_value_and_any_part_of_its_label(String typed, boolean fits) {
-        assertThat(new Candidate("10.0.1.2", "node2 at 10.0.1.2").fits(typed)).isEqualTo(fits);
+        assertThat(new CompletionItem("10.0.1.2", "node2 at 10.0.1.2").matches(typed))
+                .isEqualTo(fits);
     }
 
     @ParameterizedTest
     @CsvSource({"7F3, true", "3a91, false"})
     void the_middle_of_a_value_that_the_label_does_not_have_fits_nothing(String typed, boolean fits) {
-        assertThat(new Candidate("7f3a91c2", "replace node2").fits(typed)).isEqualTo(fits);
+        assertThat(new CompletionItem("7f3a91c2", "replace node2").matches(typed))
+                .isEqualTo(fits);
     }
 
     @ParameterizedTest
     @CsvSource({"prod-eu, true", "eu, true", "us, false"})
     void a_plain_one_is_its_own_label(String typed, boolean fits) {
-        assertThat(Candidate.of("prod-eu")).isEqualTo(new Candidate("prod-eu", "prod-eu"));
-        assertThat(Candidate.of("prod-eu").fits(typed)).isEqualTo(fits);
+        assertThat(CompletionItem.of("prod-eu")).isEqualTo(new CompletionItem("prod-eu", "prod-eu"));
+        assertThat(CompletionItem.of("prod-eu").matches(typed)).isEqualTo(fits);
     }
 }

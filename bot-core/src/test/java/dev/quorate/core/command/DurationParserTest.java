@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class DurationsTest {
+final class DurationParserTest {
     @ParameterizedTest
     @CsvSource({
         "1d,P1D",
@@ -23,20 +23,20 @@ final class DurationsTest {
         "1 Min,PT1M"
     })
     void a_duration_is_read_and_said_back(String text, Duration meant) {
-        assertThat(Durations.parse(text)).contains(meant);
-        assertThat(Durations.parse(Amounts.inWords(meant))).contains(meant);
-        assertThat(QuietWords.parse(Words.of("prod for " + text))).isInstanceOf(ParsedCommand.Quiet.class);
+        assertThat(DurationParser.parse(text)).contains(meant);
+        assertThat(DurationParser.parse(Amounts.inWords(meant))).contains(meant);
+        assertThat(QuietParser.parse(CommandWords.of("prod for " + text))).isInstanceOf(ParsedCommand.Quiet.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "15", "1h30", "-1h", "500ms", "1 month", "1,5h", "99999999999999999999d"})
     void nothing_is_guessed(String text) {
-        assertThat(Durations.parse(text)).isEmpty();
+        assertThat(DurationParser.parse(text)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1M", "3 M", "prod 12M"})
     void what_may_be_months_is_refused(String text) {
-        assertThat(QuietWords.parse(Words.of(text)).toString()).contains("minutes or months");
+        assertThat(QuietParser.parse(CommandWords.of(text)).toString()).contains("minutes or months");
     }
 }

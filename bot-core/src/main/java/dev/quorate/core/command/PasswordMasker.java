@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Takes the passwords out of a pasted etcdctl command, before the message is stored or quoted.
-public final class Passwords {
+public final class PasswordMasker {
     private static final String HIDDEN = "[hidden]";
 
     /// One word of a shell, with the quotes that a chat may have curled.
@@ -23,9 +23,9 @@ public final class Passwords {
 
     private static final Pattern IN_URL = Pattern.compile("(?<=://)[^\\s/:@]{1,200}:[^\\s/]{1,200}@");
 
-    private Passwords() {}
+    private PasswordMasker() {}
 
-    public static String hidden(String text) {
+    public static String mask(String text) {
         if (!text.toLowerCase(Locale.ROOT).contains("etcdctl")) {
             return text;
         }
@@ -36,7 +36,7 @@ public final class Passwords {
     }
 
     /// Whether `hidden` has taken something out of this text.
-    static boolean wereIn(String hidden) {
+    static boolean wasMasked(String hidden) {
         return hidden.contains(HIDDEN);
     }
 }

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Durations as people write them in the chat, the configuration and options: `1d`, `6 hours`, `1h30m`, `1.5h`.
-public final class Durations {
+public final class DurationParser {
     private static final String UNIT = "(w|weeks?|d|days?|h|hrs?|hours?|m|mins?|minutes?|s|secs?|seconds?)";
     private static final Pattern PART = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) *" + UNIT + "(?![a-z])");
     private static final Pattern WHOLE = Pattern.compile("(?:" + PART + " *){1,5}");
@@ -17,18 +17,18 @@ public final class Durations {
     /// Letter case is otherwise ignored, and configurations with `5M`, `10M` or `30M` for minutes must still load.
     private static final Pattern MONTHS = Pattern.compile("0*([1-46-9]|11|12) *M");
 
-    private Durations() {}
+    private DurationParser() {}
 
-    /// Empty if the text is no duration. Where people could mean months, ask `ambiguity` first.
+    /// Empty if the text is no duration. Where people could mean months, ask `findAmbiguity` first.
     public static Optional<Duration> parse(String text) {
         var lower = text.strip().toLowerCase(Locale.ROOT);
         return WHOLE.matcher(lower).matches()
-                ? PART.matcher(lower).results().map(Durations::length).reduce(Duration::plus)
+                ? PART.matcher(lower).results().map(DurationParser::toDuration).reduce(Duration::plus)
                 : Optional.empty();
     }
 
     /// Returns a clause for a text such as `1M`, which is a month to many programs.
-    public static Optional<String> ambiguity(String text) {
+    public static Optional<String> findAmbiguity(String text) {
         var match = MONTHS.matcher(text.strip());
         return match.matches()
                 ? Optional.of(match.group() + " is ambiguous: M could mean minutes or months; write " + match.group(1)
@@ -37,20 +37,20 @@ public final class Durations {
     }
 
     /// Returns the first duration in a sentence in lower case, in its short form.
-    static Optional<String> firstIn(String text) {
+    static Optional<String> findFirst(String text) {
         return PART.matcher(text)
                 .results()
                 .findFirst()
                 .map(part -> part.group(1) + part.group(2).charAt(0));
     }
 
-    private static Duration length(MatchResult part) {
+    private static Duration toDuration(MatchResult part) {
         return Duration.ofSeconds(new BigDecimal(part.group(1))
-                .multiply(BigDecimal.valueOf(seconds(part.group(2))))
+                .multiply(BigDecimal.valueOf(secondsPer(part.group(2))))
                 .longValue());
     }
 
-    private static long seconds(String unit) {
+    private static long secondsPer(String unit) {
         return List.of(1, 60, 3600, 86_400, 604_800).get("smhdw".indexOf(unit.charAt(0)));
     }
 }

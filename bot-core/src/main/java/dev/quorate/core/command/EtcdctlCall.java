@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// - `words`: its subcommand and arguments
 /// - `flags`: by their names without dashes
-record EtcdctlLine(List<String> words, Map<String, String> flags) {
+record EtcdctlCall(List<String> words, Map<String, String> flags) {
     private static final Pattern CALL = Pattern.compile("(?i)(?<![\\w-])etcd[cu]tl(?:\\.sh|3)?(?=[\\s\\u00a0])");
     private static final Pattern END = Pattern.compile("[\\n;|&>#)]");
     private static final Pattern QUOTES = Pattern.compile("[\"'`\u201c\u201d\u201e\u2018\u2019]");
@@ -40,16 +40,16 @@ record EtcdctlLine(List<String> words, Map<String, String> flags) {
             "v");
 
     /// Returns the calls in a text whose passwords are hidden.
-    static List<EtcdctlLine> in(String text) {
+    static List<EtcdctlCall> findAll(String text) {
         var joined = text.replaceAll("\\\\[ \\t]*\\r?\\n", " ")
                 .replaceAll("\\$\\((?![^()]{0,200}etcdctl)[^()]{0,200}\\)", "x");
         return CALL.splitAsStream(joined)
                 .skip(1)
-                .map(rest -> of(END.split(rest, 2)[0]))
+                .map(rest -> parse(END.split(rest, 2)[0]))
                 .toList();
     }
 
-    private static EtcdctlLine of(String arguments) {
+    private static EtcdctlCall parse(String arguments) {
         var left = new ArrayList<>(
                 Stream.of(QUOTES.matcher(arguments).replaceAll("").split("[\\s\\u00a0\\\\]+", 0))
                         .filter(word -> !word.isEmpty())
@@ -69,17 +69,17 @@ record EtcdctlLine(List<String> words, Map<String, String> flags) {
                         SWITCHES.contains(flag[0]) || flag[0].isEmpty() || left.isEmpty() ? "" : left.removeFirst());
             }
         }
-        return new EtcdctlLine(words, flags);
+        return new EtcdctlCall(words, flags);
     }
 
     /// Returns the word at this position in lower case, or an empty string.
-    String word(int at) {
+    String wordAt(int at) {
         return at < words.size() ? words.get(at).toLowerCase(Locale.ROOT).replaceFirst("[?!.,]+$", "") : "";
     }
 
     /// Returns the host of the first peer URL. etcd 2 takes that as an argument.
     Optional<String> peerHost() {
-        return Words.of(flags.getOrDefault("peer-urls", word(3))
+        return CommandWords.of(flags.getOrDefault("peer-urls", wordAt(3))
                         .replaceFirst(",.*", "")
                         .replaceFirst(":\\d+/?$", ""))
                 .words()

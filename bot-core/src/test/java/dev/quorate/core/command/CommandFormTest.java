@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Filled in or typed, a command means the same.
-final class OfferTest {
+final class CommandFormTest {
     private record Named(String name, Phrase phrase, String summary) implements Runbook {
         @Override
         public Planned plan(Ask ask, ClusterState seen) {
@@ -63,7 +63,7 @@ final class OfferTest {
                 "help approve | help | command=approve",
             })
     void what_is_filled_in_is_parsed_as_what_is_typed(String typed, String head, @Nullable String filled) {
-        var sentence = offer(head).sentence(values(filled));
+        var sentence = offer(head).toCommandText(values(filled));
         assertThat(GRAMMAR.parse(sentence))
                 .isEqualTo(GRAMMAR.parse(typed))
                 .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
@@ -72,59 +72,62 @@ final class OfferTest {
 
     @Test
     void every_command_is_offered_and_each_is_understood_when_it_is_filled_in() {
-        assertThat(GRAMMAR.offers()).extracting(Offer::head).doesNotHaveDuplicates();
-        for (var offer : GRAMMAR.offers()) {
+        assertThat(GRAMMAR.forms()).extracting(CommandForm::head).doesNotHaveDuplicates();
+        for (var commandForm : GRAMMAR.forms()) {
             var all = new HashMap<String, String>();
-            offer.fields().forEach(field -> all.put(field.name(), sample(field)));
+            commandForm.fields().forEach(field -> all.put(field.name(), sample(field)));
             var needed = new HashMap<>(all);
-            offer.fields().stream().filter(field -> !field.required()).forEach(field -> needed.remove(field.name()));
-            assertThat(offer.fields()).extracting(Field::name).doesNotHaveDuplicates();
-            assertThat(GRAMMAR.parse(offer.sentence(all)))
-                    .as(offer.sentence(all))
+            commandForm.fields().stream()
+                    .filter(field -> !field.required())
+                    .forEach(field -> needed.remove(field.name()));
+            assertThat(commandForm.fields()).extracting(FormField::name).doesNotHaveDuplicates();
+            assertThat(GRAMMAR.parse(commandForm.toCommandText(all)))
+                    .as(commandForm.toCommandText(all))
                     .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
-            assertThat(GRAMMAR.parse(offer.sentence(needed)))
-                    .as(offer.sentence(needed))
+            assertThat(GRAMMAR.parse(commandForm.toCommandText(needed)))
+                    .as(commandForm.toCommandText(needed))
                     .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         }
     }
 
     @Test
     void an_offer_says_what_it_is_and_whether_a_plan_comes_of_it() {
-        assertThat(offer("replace member").asks()).isTrue();
-        assertThat(offer("health").asks()).isFalse();
-        assertThat(GRAMMAR.offers())
-                .extracting(Offer::summary)
+        assertThat(offer("replace member").requestsPlan()).isTrue();
+        assertThat(offer("health").requestsPlan()).isFalse();
+        assertThat(GRAMMAR.forms())
+                .extracting(CommandForm::summary)
                 .doesNotContain("")
                 .doesNotHaveDuplicates();
-        assertThat(GRAMMAR.offers())
-                .flatExtracting(Offer::fields)
-                .extracting(Field::about)
+        assertThat(GRAMMAR.forms())
+                .flatExtracting(CommandForm::fields)
+                .extracting(FormField::about)
                 .doesNotContain("");
     }
 
     @Test
     void a_cluster_can_be_named_where_the_answer_is_about_one() {
-        assertThat(offer("health").fields()).extracting(Field::name).contains("cluster");
-        assertThat(offer("whoami").fields()).extracting(Field::name).doesNotContain("cluster");
+        assertThat(offer("health").fields()).extracting(FormField::name).contains("cluster");
+        assertThat(offer("whoami").fields()).extracting(FormField::name).doesNotContain("cluster");
     }
 
     @Test
     void what_must_be_filled_in_comes_first() {
-        for (var offer : GRAMMAR.offers()) {
-            var required = offer.fields().stream().map(Field::required).toList();
+        for (var commandForm : GRAMMAR.forms()) {
+            var required =
+                    commandForm.fields().stream().map(FormField::required).toList();
             assertThat(required.lastIndexOf(true)).isLessThan(required.contains(false) ? required.indexOf(false) : 99);
         }
     }
 
     @Test
     void a_field_for_one_word_cannot_hold_another_clause() {
-        var sentence = offer("approve").sentence(Map.of("plan", "7f3a91c2 because I say so"));
+        var sentence = offer("approve").toCommandText(Map.of("plan", "7f3a91c2 because I say so"));
         assertThat(GRAMMAR.parse(sentence)).isInstanceOf(ParsedCommand.NotUnderstood.class);
-        assertThat(offer("replace member").sentence(Map.of("member", "10.0.1.2 on other", "cluster", "prod")))
+        assertThat(offer("replace member").toCommandText(Map.of("member", "10.0.1.2 on other", "cluster", "prod")))
                 .isEqualTo("replace member 10.0.1.2_on_other on prod");
     }
 
-    private static String sample(Field field) {
+    private static String sample(FormField field) {
         return switch (field.kind()) {
             case MEMBER, ADDRESS -> "10.0.1.2";
             case MEMBERS -> "10.0.1.3, 10.0.1.4";
@@ -139,9 +142,9 @@ final class OfferTest {
         };
     }
 
-    private static Offer offer(String head) {
-        return GRAMMAR.offers().stream()
-                .filter(offer -> offer.head().equals(head))
+    private static CommandForm offer(String head) {
+        return GRAMMAR.forms().stream()
+                .filter(commandForm -> commandForm.head().equals(head))
                 .findFirst()
                 .orElseThrow();
     }

@@ -9,25 +9,25 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The command that somebody probably meant.
-public final class Suggestion {
-    private Suggestion() {}
+public final class TypoMatcher {
+    private TypoMatcher() {}
 
     /// The nearest of these words, if one is near: at most a third of its letters have to change.
-    public static Optional<String> among(String typed, List<String> words) {
+    public static Optional<String> findNearest(String typed, List<String> words) {
         var plain = typed.toLowerCase(Locale.ROOT);
         return words.stream()
-                .min(Comparator.comparingInt(word -> edits(plain, word)))
-                .filter(word -> edits(plain, word) <= Math.max(1, word.length() / 3));
+                .min(Comparator.comparingInt(word -> editDistance(plain, word)))
+                .filter(word -> editDistance(plain, word) <= Math.max(1, word.length() / 3));
     }
 
     /// Finds the one command whose leading words are these, but for a typo in each. Every word must fit, so that
     /// `move leader` is never taken for `move member`. Too many ordinary words are one letter away from `ack`.
-    static Optional<Command> meant(List<String> typed, List<Command> commands) {
+    static Optional<CommandDefinition> findCommand(List<String> typed, List<CommandDefinition> commands) {
         var near = commands.stream()
-                .filter(command -> !(command.meaning() instanceof Command.Acks))
-                .filter(command -> typos(typed, command).isPresent())
+                .filter(command -> !(command.meaning() instanceof CommandDefinition.Ack))
+                .filter(command -> countTypos(typed, command).isPresent())
                 .collect(Collectors.groupingBy(
-                        command -> typos(typed, command).orElseThrow(), TreeMap::new, Collectors.toList()));
+                        command -> countTypos(typed, command).orElseThrow(), TreeMap::new, Collectors.toList()));
         return near.values().stream()
                 .findFirst()
                 .filter(nearest -> nearest.size() == 1)
@@ -35,7 +35,7 @@ public final class Suggestion {
     }
 
     /// Counts the typos in the command's leading words; empty if one of them is another word.
-    private static OptionalInt typos(List<String> typed, Command command) {
+    private static OptionalInt countTypos(List<String> typed, CommandDefinition command) {
         var head = command.head().split(" ", -1);
         var typos = 0;
         for (var at = 0; at < head.length; at++) {
@@ -50,7 +50,7 @@ public final class Suggestion {
 
     /// Returns the edit distance. An insertion, a deletion, a substitution and a swap of neighbors each count one; a
     /// swap is the most common typo. Keeps three rows; the oldest is first read when computing the third.
-    private static int edits(String from, String to) {
+    private static int editDistance(String from, String to) {
         var beforeThat = new int[0];
         var previous = new int[to.length() + 1];
         for (var j = 0; j <= to.length(); j++) {
@@ -77,6 +77,6 @@ public final class Suggestion {
     }
 
     static boolean isTypo(String typed, String word) {
-        return Math.abs(typed.length() - word.length()) <= 1 && edits(typed, word) <= 1;
+        return Math.abs(typed.length() - word.length()) <= 1 && editDistance(typed, word) <= 1;
     }
 }

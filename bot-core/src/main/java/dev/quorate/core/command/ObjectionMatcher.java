@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// Recognizes that somebody does not want a change. It reads the words as typed, because their form decides: `do not
 /// restart node2` objects, while `node2 does not restart` and `we never restarted node2` report.
-record Dissent(Sentence sentence) {
+record ObjectionMatcher(Sentence sentence) {
     private static final String CHANGE = "(?:touch|replace|remove|delete|wipe|kill|reboot|restart|rebuild|evict|kick"
             + "|defrag|defragment|promote|restore|recover|approve|mess with|shut down)";
     private static final String CHANGED =
@@ -47,10 +47,10 @@ record Dissent(Sentence sentence) {
                     Sentence.ORDER + "(?:cancel|abort|stop|halt|pause|scrap|reject) (?:\\S+ ){0,2}"
                             + "(?:plan|run|repair|replace|replacement|removal|restart|recovery|restore|defrag\\w*)",
                     Sentence.ORDER + "(?:(?:stop|quit) " + CHANGED + "ing|scrap " + THING + "|call (?:\\S+ ){0,2}off)")
-            .map(Sentence::whole)
+            .map(Sentence::wholeWords)
             .toList();
 
-    private static final Pattern HESITANT = Sentence.whole(Sentence.ORDER
+    private static final Pattern HESITANT = Sentence.wholeWords(Sentence.ORDER
             + "(?:stop|halt|pause|cancel|abort|wait|undo|hold on|hang on)|" + WRONG + "(?:ip|address|cluster)");
     private static final Pattern QUESTION = Pattern.compile("(?:why|whats?|how|when|who|which|if|is|are|does|did) ");
 
@@ -64,15 +64,15 @@ record Dissent(Sentence sentence) {
 
     /// Whether the words would be an objection if a plan were open. `wait, is etcd ok?` is a question.
     boolean isHesitant() {
-        return sentence.says(HESITANT) && !asks();
+        return sentence.matchesTyped(HESITANT) && !isQuestion();
     }
 
     /// Whether the words say no about a host: `node2 is not yours`.
     boolean isPossible() {
-        return !sentence.hosts().isEmpty() && sentence.has("not") && !asks();
+        return !sentence.hosts().isEmpty() && sentence.hasTerm("not") && !isQuestion();
     }
 
-    private boolean asks() {
+    private boolean isQuestion() {
         return sentence.typed().stream()
                 .anyMatch(clause -> QUESTION.matcher(clause).lookingAt());
     }

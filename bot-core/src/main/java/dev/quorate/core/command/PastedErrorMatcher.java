@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /// Recognizes what a machine wrote about a failure: an alert, an error, a line of a log. Its words are not a request,
 /// even if it says `restart`, `version` or `snapshot`. The bot does not interpret it either, but runs a diagnosis.
-final class PastedTrouble {
+final class PastedErrorMatcher {
     private static final int MOST_TYPED_LINES = 3;
 
     /// `etcdMembersDown` of the etcd mixin, `KubeAPIDown` and `TargetDown` of kube-prometheus, and their like.
@@ -24,14 +24,14 @@ final class PastedTrouble {
                     "\ud83d\udd25|\ud83d\udea8|\ud83c\udd98|\ud83d\ude31|:(?:fire|rotating_light|sos|scream):|^[?!]{2,}+$"),
             Pattern.CASE_INSENSITIVE);
 
-    private PastedTrouble() {}
+    private PastedErrorMatcher() {}
 
-    static boolean isIn(String text) {
+    static boolean containsError(String text) {
         return ALERT_NAME.matcher(text).find() || SIGNS.matcher(text).find();
     }
 
     /// Whether it is too long to have been typed.
-    static boolean isBulk(String text) {
-        return text.length() > Words.LONGEST / 4 || text.lines().count() > MOST_TYPED_LINES;
+    static boolean isLongPaste(String text) {
+        return text.length() > CommandWords.LONGEST / 4 || text.lines().count() > MOST_TYPED_LINES;
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 ///
 /// - `hasOpenRun`: whether a plan waits or a run is under way there. It is asked late, so that a `stop` never
 ///   waits for it
-public record Known(List<ClusterName> clusters, List<Host> hosts, BooleanSupplier hasOpenRun) {
-    public Known {
+public record KnownNames(List<ClusterName> clusters, List<Host> hosts, BooleanSupplier hasOpenRun) {
+    public KnownNames {
         clusters = List.copyOf(clusters);
         hosts = List.copyOf(hosts);
     }
@@ -36,24 +36,24 @@ public record Known(List<ClusterName> clusters, List<Host> hosts, BooleanSupplie
         }
     }
 
-    Optional<ClusterName> cluster(String word) {
+    Optional<ClusterName> findCluster(String word) {
         return clusters.stream()
                 .filter(name -> name.value().equalsIgnoreCase(word))
                 .findFirst();
     }
 
     /// Whether the word is a cluster's name or its first part, as `prod` is of `prod-eu`.
-    boolean isCalled(String word) {
+    boolean isClusterName(String word) {
         return clusters.stream().anyMatch(name -> (name.value().toLowerCase(Locale.ROOT) + "-").startsWith(word + "-"));
     }
 
     /// `word` is in lower case. Two clusters may have members of the same name.
-    List<Host> hosts(String word) {
+    List<Host> findHosts(String word) {
         return hosts.stream().filter(host -> host.names().contains(word)).toList();
     }
 
-    Known within(ClusterName cluster) {
-        return new Known(
+    KnownNames limitTo(ClusterName cluster) {
+        return new KnownNames(
                 clusters,
                 hosts.stream().filter(host -> host.cluster().equals(cluster)).toList(),
                 hasOpenRun);

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Reads what follows `ack`: nothing, a cluster, an incident's id, or words such as `on it`.
-final class AckWords {
+final class AckParser {
     private static final Pattern ON_IT = Pattern.compile("(?i) ?(?:im |i am )?(?:on (?:it|this)|looking(?: (?:into|at)"
             + " (?:it|this))?|checking|investigating|thanks)");
 
-    private AckWords() {}
+    private AckParser() {}
 
-    static ParsedCommand parse(Words rest) {
-        if (ON_IT.matcher(rest.line()).matches()) {
+    static ParsedCommand parse(CommandWords rest) {
+        if (ON_IT.matcher(rest.toLine()).matches()) {
             return new ParsedCommand.Ack(Optional.empty(), Optional.empty(), rest.reason());
         }
         return rest.words().size() > 1

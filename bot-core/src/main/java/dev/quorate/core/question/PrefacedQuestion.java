@@ -1,4 +1,4 @@
-package dev.quorate.core.command;
+package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Question;
@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A question that is not quite the one that was asked. Its answer begins with a line that says how the two relate.
-public record Prefaced(Question question, Function<ClusterState, String> firstLine) implements Question {
+public record PrefacedQuestion(Question question, Function<ClusterState, String> firstLine) implements Question {
     @Override
     public Phrase phrase() {
         return question.phrase();

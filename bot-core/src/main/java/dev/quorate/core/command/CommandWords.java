@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// A typed line split into words, with two clauses separated: a trailing `on CLUSTER`, and `because REASON` after
 /// everything else. Commas separate words as blanks do. The reason keeps its case and blanks; everything else is
 /// compared in lower case.
-record Words(List<String> words, Optional<String> cluster, Optional<String> reason) {
+record CommandWords(List<String> words, Optional<String> cluster, Optional<String> reason) {
     static final int LONGEST = 2000;
     private static final String BECAUSE = "because";
     private static final String QUOTES = "\"'`\u201c\u201d\u201e\u2018\u2019\u201a\u00ab\u00bb";
@@ -20,20 +20,20 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
     private static final Pattern PORT_OF_ETCD = Pattern.compile("([^:]+):(2379|2380|4001|7001)");
 
     /// Every repetition is possessive, so that it matches in one pass.
-    private static final Pattern SEVERAL = Pattern.compile(
+    private static final Pattern SEVERAL_MEMBERS = Pattern.compile(
             "(?i)\\s*+(?:preview\\s++)?+(?:replace|add)\\s++member"
                 + "(?=\\s++[^\\s,]++(?:\\s++with\\s|(?:\\s*+,\\s*+[^\\s,]++){1,8}+(?:\\s*+$|\\s++(?:with|on|because)\\s)))");
 
-    Words {
+    CommandWords {
         words = List.copyOf(words);
     }
 
-    static Words of(String line) {
-        var text = pluralize(shortened(line));
+    static CommandWords of(String line) {
+        var text = pluralize(truncate(line));
         var because = indexOfWord(text, BECAUSE);
         var reason = text.substring(Math.min(because + BECAUSE.length(), text.length()));
         var words = new ArrayList<>(Arrays.stream(text.substring(0, because).split("[\\s,]+", -1))
-                .map(Words::plain)
+                .map(CommandWords::cleanWord)
                 .filter(word -> !word.isEmpty())
                 .toList());
         Optional<String> cluster = Optional.empty();
@@ -41,20 +41,20 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
             cluster = Optional.of(words.removeLast());
             words.removeLast();
         }
-        return new Words(words, cluster, Optional.of(reason.strip()).filter(why -> !why.isEmpty()));
+        return new CommandWords(words, cluster, Optional.of(reason.strip()).filter(why -> !why.isEmpty()));
     }
 
     /// Reads `replace member X with Y` and `replace member X,Y` as `replace members`, and `add member X,Y` as `add
     /// members`. The commands need leading words of their own, but nobody should have to know that. Only a comma
     /// makes a list: other words after X are a reason.
     private static String pluralize(String line) {
-        var head = SEVERAL.matcher(line);
+        var head = SEVERAL_MEMBERS.matcher(line);
         return head.lookingAt() ? head.group() + "s" + line.substring(head.end()) : line;
     }
 
     /// Cleans a word that came from a card, an alert or a phone: strips quotes, a final period, and a URL or etcd port
     /// around an address. `stop!` is a stop; `abort?` is a question to somebody else.
-    private static String plain(String word) {
+    private static String cleanWord(String word) {
         var start = 0;
         var end = word.length();
         while (start < end && QUOTES.indexOf(word.charAt(start)) >= 0) {
@@ -63,11 +63,11 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
         while (start < end && (QUOTES + ".!\u2026").indexOf(word.charAt(end - 1)) >= 0) {
             end--;
         }
-        return inner(PORT_OF_ETCD, inner(BRACKETS, inner(URL, word.substring(start, end))));
+        return unwrap(PORT_OF_ETCD, unwrap(BRACKETS, unwrap(URL, word.substring(start, end))));
     }
 
     /// Each pattern matches in one pass, because its group cannot contain the character that follows it.
-    private static String inner(Pattern whole, String word) {
+    private static String unwrap(Pattern whole, String word) {
         var found = whole.matcher(word);
         return found.matches() ? found.group(1) : word;
     }
@@ -77,33 +77,33 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
     }
 
     /// Reads the trailing `on WORD` as two ordinary words.
-    Words withoutClusterClause() {
+    CommandWords withoutClusterClause() {
         var all = new ArrayList<>(words);
         cluster.ifPresent(word -> all.addAll(List.of("on", word)));
-        return new Words(all, Optional.empty(), reason);
+        return new CommandWords(all, Optional.empty(), reason);
     }
 
-    Words without(int first) {
-        return new Words(words.subList(first, words.size()), cluster, reason);
+    CommandWords dropFirst(int first) {
+        return new CommandWords(words.subList(first, words.size()), cluster, reason);
     }
 
     /// Returns the words as a line again, without the reason.
-    String line() {
+    String toLine() {
         return String.join(" ", words) + cluster.map(" on "::concat).orElse("");
     }
 
     /// Returns the whole line with other leading words.
     String withHead(String head) {
-        var rest = without(head.split(" ", -1).length).line().strip();
+        var rest = dropFirst(head.split(" ", -1).length).toLine().strip();
         return (head + " " + rest).strip() + reason.map(" because "::concat).orElse("");
     }
 
-    String text() {
+    String lowerCaseText() {
         return String.join(" ", words).toLowerCase(Locale.ROOT);
     }
 
     /// Truncates the line without splitting a surrogate pair.
-    private static String shortened(String line) {
+    private static String truncate(String line) {
         var end = Math.min(line.length(), LONGEST);
         return line.substring(
                 0, end < line.length() && Character.isHighSurrogate(line.charAt(end - 1)) ? end - 1 : end);

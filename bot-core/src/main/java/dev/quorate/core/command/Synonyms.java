@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The words that people use, each with the term that it stands for. The rules of [Wishes] and [Topics] know only
-/// the terms, so a new synonym is one word here.
-final class Vocabulary {
+/// The words that people use, each with the term that it stands for. The rules of [PlanRequestMatcher] and
+/// [QuestionMatcher] know only the terms, so a new synonym is one word here.
+final class Synonyms {
     /// The term of words that add nothing: politeness, articles, haste.
     static final String FILLER = "-";
 
@@ -121,26 +121,26 @@ final class Vocabulary {
                 + " they three time too two where while yet")
                     .split(" ", -1));
 
-    private Vocabulary() {}
+    private Synonyms() {}
 
     /// Whether a term of a [Sentence] is one that the bot can place: of the table, neutral, a number or a host.
     static boolean isFamiliar(String term) {
-        return has(term) || NEUTRAL.contains(term) || term.matches("@?\\d+");
+        return contains(term) || NEUTRAL.contains(term) || term.matches("@?\\d+");
     }
 
     /// Whether the word, in lower case, is in the table as it stands.
-    static boolean has(String word) {
+    static boolean contains(String word) {
         return TERMS.containsKey(word);
     }
 
     /// Returns the term for a word in lower case. A typo counts if it can mean only one term. A verb in the past
     /// tense is no typo: `deleted` asks for nothing.
-    static Optional<String> term(String word) {
-        if (has(word) || word.length() < SHORTEST_WITH_TYPO || LOOKALIKES.contains(word)) {
+    static Optional<String> findTerm(String word) {
+        if (contains(word) || word.length() < SHORTEST_WITH_TYPO || LOOKALIKES.contains(word)) {
             return Optional.ofNullable(TERMS.get(word));
         }
         if (word.endsWith("ed")
-                && (has(word.substring(0, word.length() - 1)) || has(word.substring(0, word.length() - 2)))) {
+                && (contains(word.substring(0, word.length() - 1)) || contains(word.substring(0, word.length() - 2)))) {
             return Optional.of("did");
         }
         if (word.startsWith("etcd")) {
@@ -149,7 +149,7 @@ final class Vocabulary {
         var near = TERMS.keySet().stream()
                 .filter(known -> known.length() >= SHORTEST_WITH_TYPO
                         && known.charAt(0) == word.charAt(0)
-                        && Suggestion.isTypo(word, known))
+                        && TypoMatcher.isTypo(word, known))
                 .map(TERMS::get)
                 .distinct()
                 .toList();

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 
 /// Finds the question that somebody asks in their own words. A wrong guess costs little here, since a question changes
 /// nothing. So a few terms decide, but only in the clause that asks.
-record Topics(Sentence sentence, Replies replies) {
+record QuestionMatcher(Sentence sentence, FreeTextReplies replies) {
     private static final Pattern VERSION = Pattern.compile("(?<!\\S)v?\\d\\.\\d+(\\.\\d+)?(?!\\S)");
-    private static final String TROUBLE = "trouble|error|why|not";
+    private static final String FAULT = "trouble|error|why|not";
     private static final String CRY = "trouble|error|help|happened|not (?:state|start|restart|come)";
-    private static final String SIGN = TROUBLE + "|help|fix|state|happened|recover|restore|how is|how going";
+    private static final String SIGN = FAULT + "|help|fix|state|happened|recover|restore|how is|how going";
     private static final String THE_CLUSTER =
             "etcd|kubernetes|members?|master|leader|db|disk|space|alarm|certificate|memory|cpu|keys|writes?|@\\d+";
     private static final String WHAT_NOW =
@@ -29,73 +29,77 @@ record Topics(Sentence sentence, Replies replies) {
             "^(?:i )?(?:what|who|how|when|where|is|do|did|can|need|show|fix|last|anything)|^\\S+(?: \\S+)?$";
 
     /// A question that has an answer of its own. If it also names a fault, the diagnosis answers most.
-    Optional<ParsedCommand> particular() {
+    Optional<ParsedCommand> matchSpecific() {
         if (asksForLogs()) {
-            return Optional.of(sentence.host()
-                    .map(host -> replies.answer(Replies.on(Verb.LOGS, host).typed()))
-                    .orElseGet(() -> replies.pickMember(Verb.LOGS)));
+            return Optional.of(sentence.onlyHost()
+                    .map(host -> replies.answer(
+                            FreeTextReplies.memberCommand(Verb.LOGS, host).typed()))
+                    .orElseGet(() -> replies.offerMembers(Verb.LOGS)));
         }
-        return aboutTheBot()
+        return matchBotQuestion()
                 .map(replies.grammar()::parse)
-                .or(this::alarms)
-                .or(() -> sentence.has(TROUBLE) || sentence.main().each().anyMatch(clause -> clause.has(HOW_IS_IT))
+                .or(this::matchAlarms)
+                .or(() -> sentence.hasTerm(FAULT)
+                                || sentence.dropCircumstances()
+                                        .splitClauses()
+                                        .anyMatch(clause -> clause.hasTerm(HOW_IS_IT))
                         ? Optional.empty()
-                        : asked().or(this::upgrade));
+                        : matchAskedFact().or(this::matchUpgrade));
     }
 
     /// In `we took a backup and now kubectl takes ages`, nobody asks for the backups.
-    private Optional<ParsedCommand> asked() {
-        var main = sentence.main();
-        return main.each()
-                .filter(clause -> clause.has(REQUEST) || sentence.clauses().size() == 1)
-                .flatMap(clause -> new Topics(clause, replies).fact().stream())
+    private Optional<ParsedCommand> matchAskedFact() {
+        var main = sentence.dropCircumstances();
+        return main.splitClauses()
+                .filter(clause -> clause.hasTerm(REQUEST) || sentence.clauses().size() == 1)
+                .flatMap(clause -> new QuestionMatcher(clause, replies).matchFact().stream())
                 .findFirst()
                 .map(replies::answer);
     }
 
-    private Optional<ParsedCommand> alarms() {
-        return Optional.of(replies.alarms())
-                .filter(_ -> sentence.has("alarm") && !sentence.has("(?:trouble|error)(?! alarm)|why"));
+    private Optional<ParsedCommand> matchAlarms() {
+        return Optional.of(replies.answerAlarms())
+                .filter(_ -> sentence.hasTerm("alarm") && !sentence.hasTerm("(?:trouble|error)(?! alarm)|why"));
     }
 
     /// `logs of node2, it is down` does; `the logs say timeout` does not.
     private boolean asksForLogs() {
-        var isRequest = sentence.has("^(?:(?:can|i|need) )*(?:show|logs|fix logs)", "show (?:\\S+ ){0,3}logs");
-        var isReport = sentence.has("^logs (?:say|says|show|is)") || (sentence.has("trouble") && !isRequest);
-        return sentence.has("logs", "(?:last|show) error (?:on )?@0") && !isReport;
+        var isRequest = sentence.hasTerm("^(?:(?:can|i|need) )*(?:show|logs|fix logs)", "show (?:\\S+ ){0,3}logs");
+        var isReport = sentence.hasTerm("^logs (?:say|says|show|is)") || (sentence.hasTerm("trouble") && !isRequest);
+        return sentence.hasTerm("logs", "(?:last|show) error (?:on )?@0") && !isReport;
     }
 
-    private Optional<String> aboutTheBot() {
-        if (sentence.has(
+    private Optional<String> matchBotQuestion() {
+        if (sentence.hasTerm(
                 "who (?:is )?i",
                 "(?:can|is|not) i (?:allowed |to |not )*approve",
                 "^(?:show |what is )?permissions$")) {
             return Optional.of("whoami");
         }
-        if (sentence.has(
+        if (sentence.hasTerm(
                 "who (?:\\S+ ){0,5}approve",
                 "^who (?:else )?can (?:state|confirm|accept)",
                 "^(?:show )?approve$",
                 "how many (?:\\S+ ){0,3}approve")) {
             return Optional.of("approvers");
         }
-        if (sentence.has("what (?:can|do) do$", "^(?:who|what) is$", "commands", "how (?:\\S+ ){0,2}use")) {
+        if (sentence.hasTerm("what (?:can|do) do$", "^(?:who|what) is$", "commands", "how (?:\\S+ ){0,2}use")) {
             return Optional.of("help");
         }
         return Stream.of("approve", "deny", "stop", "abort", "resume", "retry")
-                .filter(word -> sentence.has("how (?:\\S+ ){0,2}" + word))
+                .filter(word -> sentence.hasTerm("how (?:\\S+ ){0,2}" + word))
                 .findFirst()
                 .map("help "::concat)
                 .or(() -> Optional.of("status")
-                        .filter(_ -> sentence.has("plans")
-                                && !sentence.has(THE_CLUSTER + "|last|history|did|approved?|deny")));
+                        .filter(_ -> sentence.hasTerm("plans")
+                                && !sentence.hasTerm(THE_CLUSTER + "|last|history|did|approved?|deny")));
     }
 
-    private Optional<String> fact() {
-        if (sentence.has("snapshots?") && !sentence.has("remove")) {
+    private Optional<String> matchFact() {
+        if (sentence.hasTerm("snapshots?") && !sentence.hasTerm("remove")) {
             return Optional.of("snapshots");
         }
-        if (sentence.has(
+        if (sentence.hasTerm(
                 "history",
                 "who (?:did|approved)",
                 "did who",
@@ -105,29 +109,30 @@ record Topics(Sentence sentence, Replies replies) {
                 "last (?:plans|take|transfer|changes|actions|operations|fix|repairs)")) {
             return Optional.of("history");
         }
-        if (sentence.has("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$") && !sentence.has(THE_CLUSTER)) {
+        if (sentence.hasTerm("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$") && !sentence.hasTerm(THE_CLUSTER)) {
             return Optional.of("status");
         }
-        if (sentence.has("version", "^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.has("upgrade")) {
+        if (sentence.hasTerm("version", "^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.hasTerm("upgrade")) {
             return Optional.of("version");
         }
-        if (sentence.has("how many keys", "what (?:\\S+ ){1,4}space", "what (?:is )?(?:fills|filling)")
-                && !sentence.has("disk|size")) {
+        if (sentence.hasTerm("how many keys", "what (?:\\S+ ){1,4}space", "what (?:is )?(?:fills|filling)")
+                && !sentence.hasTerm("disk|size")) {
             return Optional.of("space");
         }
-        if (sentence.has("size", "how much (?:\\S+ )?(?:space|db|room|headroom)") && !sentence.has("disk|memory|cpu")) {
+        if (sentence.hasTerm("size", "how much (?:\\S+ )?(?:space|db|room|headroom)")
+                && !sentence.hasTerm("disk|memory|cpu")) {
             return Optional.of("size");
         }
-        if (sentence.has("^(?:show |fix )?(?:all |etcd )*certificate$", "(?:when|how long) .*certificate")) {
+        if (sentence.hasTerm("^(?:show |fix )?(?:all |etcd )*certificate$", "(?:when|how long) .*certificate")) {
             return Optional.of("certificates");
         }
-        if (sentence.has("state")) {
+        if (sentence.hasTerm("state")) {
             return Optional.empty();
         }
-        if (sentence.has("clusters")) {
+        if (sentence.hasTerm("clusters")) {
             return Optional.of("clusters");
         }
-        if (sentence.has(
+        if (sentence.hasTerm(
                 "(?:who|what|where|show|^is) (?:\\S+ ){0,4}leader",
                 "^leader$",
                 "who is (?:master|on etcd)",
@@ -139,13 +144,13 @@ record Topics(Sentence sentence, Replies replies) {
             return Optional.of("members");
         }
         return Optional.of("brief")
-                .filter(_ ->
-                        sentence.has(WHAT_NOW) && replies.known().hasOpenRun().getAsBoolean());
+                .filter(_ -> sentence.hasTerm(WHAT_NOW)
+                        && replies.known().hasOpenRun().getAsBoolean());
     }
 
-    private Optional<ParsedCommand> upgrade() {
-        if (!sentence.has("upgrade")
-                || !(sentence.has("etcd|version|^(?:fix )?upgrade$")
+    private Optional<ParsedCommand> matchUpgrade() {
+        if (!sentence.hasTerm("upgrade")
+                || !(sentence.hasTerm("etcd|version|^(?:fix )?upgrade$")
                         || VERSION.matcher(sentence.text()).find())) {
             return Optional.empty();
         }
@@ -153,7 +158,7 @@ record Topics(Sentence sentence, Replies replies) {
                 .results()
                 .reduce((_, last) -> last)
                 .map(version -> replies.answer("check upgrade " + version.group()))
-                .orElseGet(() -> replies.advice(
+                .orElseGet(() -> replies.advise(
                         "I install no etcd. I check whether an upgrade will work, and `restart members` then carries"
                                 + " it out.",
                         "Name the version, as in `check upgrade 3.6`.",
@@ -166,33 +171,33 @@ record Topics(Sentence sentence, Replies replies) {
     }
 
     /// Whether something is said to be wrong with the cluster.
-    boolean reportsTrouble() {
-        return sentence.has("trouble|error|not state") && sentence.has(THE_CLUSTER + "|all|state");
+    boolean reportsFault() {
+        return sentence.hasTerm("trouble|error|not state") && sentence.hasTerm(THE_CLUSTER + "|all|state");
     }
 
     /// A cry for help, a complaint, or a question about the state. One term alone does not make it so: `my laptop is
     /// slow` and `what does the cluster cost` have a word that the bot cannot place, and no second sign.
-    Optional<ParsedCommand> general() {
-        var isMeant = (sentence.has(THE_CLUSTER) && sentence.has(SIGN))
-                || (isFamiliar(sentence) && sentence.has(SIGN, THE_CLUSTER, WHAT_NOW, "should|logs|is (?:i )?back"))
-                || sentence.main()
-                        .each()
-                        .anyMatch(clause -> isFamiliar(clause) && clause.has(CRY, WHAT_NOW, HOW_IS_IT));
-        return Optional.of(replies.diagnosis(sentence.member())).filter(_ -> isMeant);
+    Optional<ParsedCommand> matchDiagnosis() {
+        var isMeant = (sentence.hasTerm(THE_CLUSTER) && sentence.hasTerm(SIGN))
+                || (isFamiliar(sentence) && sentence.hasTerm(SIGN, THE_CLUSTER, WHAT_NOW, "should|logs|is (?:i )?back"))
+                || sentence.dropCircumstances()
+                        .splitClauses()
+                        .anyMatch(clause -> isFamiliar(clause) && clause.hasTerm(CRY, WHAT_NOW, HOW_IS_IT));
+        return Optional.of(replies.answerDiagnose(sentence.onlyKnownHost())).filter(_ -> isMeant);
     }
 
     /// Whether words that were not understood may be a cry for help.
-    boolean mayBeCry() {
-        return sentence.has(CRY);
+    boolean mayBeCryForHelp() {
+        return sentence.hasTerm(CRY);
     }
 
     /// Whether words that were not understood may be about the cluster.
     boolean mayBeAboutCluster() {
-        return sentence.has(SIGN, THE_CLUSTER);
+        return sentence.hasTerm(SIGN, THE_CLUSTER);
     }
 
     private static boolean isFamiliar(Sentence words) {
         return Stream.of(words.text().split(" ", -1))
-                .allMatch(term -> Vocabulary.isFamiliar(term) || term.matches(THE_CLUSTER));
+                .allMatch(term -> Synonyms.isFamiliar(term) || term.matches(THE_CLUSTER));
     }
 }

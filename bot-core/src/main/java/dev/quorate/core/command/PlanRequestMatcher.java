@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Finds the plan that somebody describes in their own words. A rule must match a whole clause: one word that it does
 /// not know, as in `replace the disk on node2`, and no plan is offered.
-record Wishes(Sentence sentence, Replies replies) {
+record PlanRequestMatcher(Sentence sentence, FreeTextReplies replies) {
     /// `could you`, `we need to`, `how do I`. Neither `not` nor `should` is among them.
     private static final String OPENING = "(?:(?:can|i|is to|is can|need|to|how|do|help|thanks|state) )*";
 
@@ -28,7 +28,7 @@ record Wishes(Sentence sentence, Replies replies) {
             new Rule(HOST + " need replace", Verb.REPLACE_MEMBER),
             new Rule(
                     "replace (?:members )?" + HOST + " @(\\d+)",
-                    hosts -> Replies.on(Verb.REPLACE_MEMBER, String.join(",", hosts))
+                    hosts -> FreeTextReplies.memberCommand(Verb.REPLACE_MEMBER, String.join(",", hosts))
                             .typed()),
             new Rule("remove " + HOST, Verb.REMOVE_MEMBER),
             new Rule("promote " + HOST, Verb.PROMOTE_MEMBER),
@@ -60,7 +60,7 @@ record Wishes(Sentence sentence, Replies replies) {
     /// `command` gets the hosts of the clause's groups.
     private record Rule(Pattern clause, Function<List<String>, String> command) {
         Rule(String terms, Function<List<String>, String> command) {
-            this(whole(terms), command);
+            this(wholeClause(terms), command);
         }
 
         /// The first host follows the verb, and the second its other word.
@@ -73,68 +73,69 @@ record Wishes(Sentence sentence, Replies replies) {
         }
     }
 
-    private static Pattern whole(String terms) {
+    private static Pattern wholeClause(String terms) {
         return Pattern.compile(OPENING + "(?:" + terms + ")" + ENDING);
     }
 
     /// The longest clause that is worth matching. It also bounds the work of the patterns.
     private static final int LONGEST = 120;
 
-    Optional<ParsedCommand> find() {
-        return sentence.has("should|^do i need|not (need|do)|if")
+    Optional<ParsedCommand> match() {
+        return sentence.hasTerm("should|^do i need|not (need|do)|if")
                 ? Optional.empty()
-                : first(clause -> plan(clause).map(replies::offer)).or(() -> first(this::incomplete));
+                : firstMatch(clause -> matchPlan(clause).map(replies::offer))
+                        .or(() -> firstMatch(this::matchIncomplete));
     }
 
     /// Returns the command for a change that is only spoken of, in any form of its verb: `if we replaced node2`. It is
     /// a looser match than a request needs, and is only good for a preview.
-    Optional<String> mentioned() {
+    Optional<String> findMentionedPlan() {
         var objects = sentence.hosts().size() == 1 ? List.of(" @0", "") : List.of(" @0 with @1", " @0 to @1", "");
         return sentence.typed().stream()
                 .flatMap(clause -> Stream.of(clause.split(" ", -1)))
                 .map(word -> word.replaceFirst("(?:ed|ing|ment|al)$", ""))
                 .flatMap(stem -> Stream.of(stem, stem + "e"))
-                .filter(Vocabulary::has)
-                .flatMap(word -> Vocabulary.term(word).stream())
+                .filter(Synonyms::contains)
+                .flatMap(word -> Synonyms.findTerm(word).stream())
                 .distinct()
                 .flatMap(verb -> objects.stream().map(verb::concat))
                 .filter(clause -> !sentence.hosts().isEmpty() || !clause.contains("@"))
-                .flatMap(clause -> plan(clause).stream())
+                .flatMap(clause -> matchPlan(clause).stream())
                 .findFirst();
     }
 
     /// Says that there is no plan, if the words ask for some change.
-    Optional<ParsedCommand> unknown() {
-        return first(clause -> Optional.of(replies.noPlan(sentence.member()))
-                .filter(_ -> !sentence.has("should")
-                        && is(
+    Optional<ParsedCommand> matchUnknownChange() {
+        return firstMatch(clause -> Optional.of(replies.replyNoPlan(sentence.onlyKnownHost()))
+                .filter(_ -> !sentence.hasTerm("should")
+                        && matches(
                                 clause,
                                 "(?:replace|remove|add|promote|move|transfer|restart|start|restore|take|mount|chown|disarm)(?:"
                                     + " .*)?")));
     }
 
-    private Optional<ParsedCommand> first(Function<String, Optional<ParsedCommand>> rule) {
+    private Optional<ParsedCommand> firstMatch(Function<String, Optional<ParsedCommand>> rule) {
         return sentence.clauses().stream()
                 .filter(clause -> clause.length() <= LONGEST)
-                .map(this::withObject)
+                .map(this::addImpliedHost)
                 .flatMap(clause -> rule.apply(clause).stream())
                 .findFirst();
     }
 
     /// In `node2 is dead, replace it` the verb is about the only host.
-    private String withObject(String clause) {
-        return sentence.hosts().size() == 1 && is(clause, "(?:replace|remove|restart|start|promote)(?: member)?")
+    private String addImpliedHost(String clause) {
+        return sentence.hosts().size() == 1 && matches(clause, "(?:replace|remove|restart|start|promote)(?: member)?")
                 ? clause + " @0"
                 : clause;
     }
 
-    private Optional<String> plan(String clause) {
+    private Optional<String> matchPlan(String clause) {
         for (var rule : PLANS) {
             var found = rule.clause().matcher(clause);
             if (found.matches()) {
                 var hosts = IntStream.rangeClosed(1, found.groupCount())
                         .mapToObj(group -> sentence.hosts().get(Integer.parseInt(found.group(group))))
-                        .map(Sentence.Mention::word);
+                        .map(Sentence.HostMention::word);
                 return Optional.of(rule.command().apply(hosts.toList()));
             }
         }
@@ -142,50 +143,54 @@ record Wishes(Sentence sentence, Replies replies) {
     }
 
     /// What is clear but lacks a part, and what the bot never does.
-    private Optional<ParsedCommand> incomplete(String clause) {
-        if (is(clause, "(?:re)?start(?: (?:all|etcd|service|members?))*")) {
-            return Optional.of(replies.pickMember(Verb.RESTART_MEMBER));
+    private Optional<ParsedCommand> matchIncomplete(String clause) {
+        if (matches(clause, "(?:re)?start(?: (?:all|etcd|service|members?))*")) {
+            return Optional.of(replies.offerMembers(Verb.RESTART_MEMBER));
         }
-        if (is(clause, "(?:move|transfer) (?:etcd )?leader(?: to)?")) {
-            return Optional.of(replies.pickMember(Verb.MOVE_LEADER));
+        if (matches(clause, "(?:move|transfer) (?:etcd )?leader(?: to)?")) {
+            return Optional.of(replies.offerMembers(Verb.MOVE_LEADER));
         }
         for (var verb : List.of(Verb.REPLACE_MEMBER, Verb.REMOVE_MEMBER, Verb.PROMOTE_MEMBER)) {
-            if (is(clause, Replies.on(verb, "").typed().replace(" member", "(?:" + SOME_MEMBER + ")?"))) {
-                return Optional.of(replies.nameMember(verb));
+            if (matches(
+                    clause,
+                    FreeTextReplies.memberCommand(verb, "").typed().replace(" member", "(?:" + SOME_MEMBER + ")?"))) {
+                return Optional.of(replies.askForMember(verb));
             }
         }
-        if (is(clause, "add(?:" + SOME_MEMBER + "| " + HOST + ")")) {
-            return Optional.of(replies.newMember());
+        if (matches(clause, "add(?:" + SOME_MEMBER + "| " + HOST + ")")) {
+            return Optional.of(replies.askForNewMember());
         }
-        if (is(
+        if (matches(
                 clause,
                 "(?:trouble |take )?(?:etcd )?recover(?: (?:etcd|state|on|db|back|all))*(?: on"
                         + " (?!.*snapshot)[^@]*)?")) {
-            return Optional.of(replies.recovery());
+            return Optional.of(replies.answerRecover());
         }
-        if (is(
+        if (matches(
                 clause,
                 "(?:snapshot )?restore(?: (?:etcd|db|on|to|with|last|night|snapshots?))*|(?:recover|restore)"
                         + " .*snapshots?")) {
-            return Optional.of(replies.restore());
+            return Optional.of(replies.answerRestore());
         }
-        return notOurs(clause);
+        return matchUnsupported(clause);
     }
 
-    private Optional<ParsedCommand> notOurs(String clause) {
-        if (is(clause, "(?:take )?compact(?: .*)?|(?:disarm|remove) (?:\\S+ )?alarm(?: .*)?|alarm disarm|disarm")) {
-            return Optional.of(replies.compaction());
+    private Optional<ParsedCommand> matchUnsupported(String clause) {
+        if (matches(
+                clause, "(?:take )?compact(?: .*)?|(?:disarm|remove) (?:\\S+ )?alarm(?: .*)?|alarm disarm|disarm")) {
+            return Optional.of(replies.adviseFreeSpace());
         }
-        if (is(clause, "increase(?: .*)?")) {
-            return Optional.of(replies.noPlan(sentence.member()));
+        if (matches(clause, "increase(?: .*)?")) {
+            return Optional.of(replies.replyNoPlan(sentence.onlyKnownHost()));
         }
-        if (is(clause, "reboot(?: .*)?")) {
-            return Optional.of(replies.cannot("I do not reboot hosts or shut them down.", sentence.member()));
+        if (matches(clause, "reboot(?: .*)?")) {
+            return Optional.of(
+                    replies.replyCannot("I do not reboot hosts or shut them down.", sentence.onlyKnownHost()));
         }
         return Optional.empty();
     }
 
-    private static boolean is(String clause, String terms) {
-        return whole(terms).matcher(clause).matches();
+    private static boolean matches(String clause, String terms) {
+        return wholeClause(terms).matcher(clause).matches();
     }
 }

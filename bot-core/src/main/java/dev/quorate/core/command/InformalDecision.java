@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Informal words about a plan or a run. None of them is a vote or an order: it is answered with the command to type.
-public enum RunWish {
+public enum InformalDecision {
     YES("(?:(?:yes|y|yep|yeah|ok|okay|sure|go|go ahead|do|lgtm|looks good(?: to"
             + " me)?|ship|confirm(?:ed)?|agreed?|accept(?:ed)?|approved?|\\+1|:\\+1:|:thumbsup:|\ud83d\udc4d)"
             + " ?)+"),
@@ -25,16 +25,18 @@ public enum RunWish {
 
     private final Pattern phrase;
 
-    RunWish(String verb) {
+    InformalDecision(String verb) {
         this.phrase = Pattern.compile("(?:" + verb + ")" + OBJECT);
     }
 
-    public static Optional<RunWish> of(String text) {
-        return Stream.of(values()).filter(wish -> wish.in(text).isPresent()).findFirst();
+    public static Optional<InformalDecision> of(String text) {
+        return Stream.of(values())
+                .filter(decision -> decision.matchPlanId(text).isPresent())
+                .findFirst();
     }
 
     /// Returns the digest that the text names, or an empty string for none. Returns empty if it does not match.
-    public Optional<String> in(String text) {
+    public Optional<String> matchPlanId(String text) {
         if (text.length() > LONGEST) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand.Verb;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.question.PrefacedQuestion;
 import dev.quorate.core.question.RecoverySource;
 import java.util.List;
 import java.util.Optional;
@@ -15,37 +16,37 @@ import java.util.stream.Stream;
 /// may have meant something else.
 ///
 /// - `cluster`: the one that the words are about
-record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
+record FreeTextReplies(Grammar grammar, KnownNames known, Optional<ClusterName> cluster) {
     private static final int MOST_BUTTONS = 5;
 
-    Replies in(ClusterName other) {
-        return new Replies(grammar, known, Optional.of(other));
+    FreeTextReplies forCluster(ClusterName other) {
+        return new FreeTextReplies(grammar, known, Optional.of(other));
     }
 
     ParsedCommand answer(String question) {
-        return grammar.parse(here(question));
+        return grammar.parse(addCluster(question));
     }
 
-    ParsedCommand diagnosis(Optional<String> member) {
-        return answer(diagnose(member));
+    ParsedCommand answerDiagnose(Optional<String> member) {
+        return answer(diagnoseCommand(member));
     }
 
     /// Answers the question below a first line.
-    ParsedCommand answerAfter(Function<ClusterState, String> firstLine, String question) {
+    ParsedCommand answerWithPreface(Function<ClusterState, String> firstLine, String question) {
         return switch (answer(question)) {
-            case ParsedCommand.Inquiry(var asked, var named, var member) ->
-                new ParsedCommand.Inquiry(new Prefaced(asked, firstLine), named, member);
+            case ParsedCommand.ClusterQuestion(var asked, var named, var member) ->
+                new ParsedCommand.ClusterQuestion(new PrefacedQuestion(asked, firstLine), named, member);
             case ParsedCommand other -> other;
         };
     }
 
     /// Where the cluster is not clear, the line would be lost in the question which one is meant.
-    ParsedCommand diagnosisAfter(String firstLine, Optional<String> member) {
+    ParsedCommand diagnoseWithPreface(String firstLine, Optional<String> member) {
         return cluster.isEmpty() && known.clusters().size() > 1
                 ? ParsedCommand.NotUnderstood.of(
                                 firstLine, "Say `diagnose on CLUSTER` to see how a cluster is.", List.of())
                         .asCommand(false)
-                : answerAfter(_ -> firstLine + " Here is how the cluster is.", diagnose(member));
+                : answerWithPreface(_ -> firstLine + " Here is how the cluster is.", diagnoseCommand(member));
     }
 
     ParsedCommand offer(BotCommand command) {
@@ -54,68 +55,70 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
 
     /// Offers the whole command, and says what it does.
     ParsedCommand offer(String command) {
-        return grammar.parse(here(command)) instanceof ParsedCommand.Wanted
-                ? advice(
+        return grammar.parse(addCluster(command)) instanceof ParsedCommand.PlanRequest
+                ? advise(
                         "My command for that will "
-                                + grammar.begun(command).orElseThrow().summary() + ".",
-                        "Say `" + here(command) + "`.",
+                                + grammar.findCommand(command).orElseThrow().summary() + ".",
+                        "Say `" + addCluster(command) + "`.",
                         command)
-                : noPlan(Optional.empty());
+                : replyNoPlan(Optional.empty());
     }
 
     /// Asks for the missing member, with a button for each.
-    ParsedCommand pickMember(Verb verb) {
-        var commands = members()
-                .map(member -> on(verb, member).typed())
+    ParsedCommand offerMembers(Verb verb) {
+        var commands = memberWords()
+                .map(member -> memberCommand(verb, member).typed())
                 .limit(MOST_BUTTONS)
                 .toList();
         return commands.isEmpty()
-                ? nameMember(verb)
-                : advice(
+                ? askForMember(verb)
+                : advise(
                         "Which member? Name one of "
-                                + String.join(", ", members().toList()) + ".",
-                        "For example, say `" + here(commands.getFirst()) + "`.",
+                                + String.join(", ", memberWords().toList()) + ".",
+                        "For example, say `" + addCluster(commands.getFirst()) + "`.",
                         commands.toArray(String[]::new));
     }
 
     /// Asks for the missing member of a plan that no slip of a finger should pick.
-    ParsedCommand nameMember(Verb verb) {
-        return advice(
-                "Which member? " + on(verb, "") + " needs its address or name.",
-                "Say `" + here("diagnose") + "` to see which one needs it.",
+    ParsedCommand askForMember(Verb verb) {
+        return advise(
+                "Which member? " + memberCommand(verb, "") + " needs its address or name.",
+                "Say `" + addCluster("diagnose") + "` to see which one needs it.",
                 "diagnose");
     }
 
-    ParsedCommand newMember() {
-        return advice(
+    ParsedCommand askForNewMember() {
+        return advise(
                 "A new member needs a name and the address of its host.",
                 "Say `add member NAME at ADDRESS` with both filled in.",
                 "members");
     }
 
-    ParsedCommand noPlan(Optional<String> member) {
-        return cannot("None of my plans fits these words exactly. `help` lists them.", member);
+    ParsedCommand replyNoPlan(Optional<String> member) {
+        return replyCannot("None of my plans fits these words exactly. `help` lists them.", member);
     }
 
     /// Says what the bot does not do, and offers the diagnosis.
-    ParsedCommand cannot(String why, Optional<String> member) {
-        return advice(
-                why, "Say `" + here(diagnose(member)) + "` to see what is wrong and what helps.", diagnose(member));
+    ParsedCommand replyCannot(String why, Optional<String> member) {
+        return advise(
+                why,
+                "Say `" + addCluster(diagnoseCommand(member)) + "` to see what is wrong and what helps.",
+                diagnoseCommand(member));
     }
 
-    ParsedCommand recovery() {
+    ParsedCommand answerRecover() {
         return answer(RecoverySource.Kind.RECOVER.words());
     }
 
-    ParsedCommand restore() {
+    ParsedCommand answerRestore() {
         return answer(RecoverySource.Kind.RESTORE.words());
     }
 
-    ParsedCommand alarms() {
-        return answerAfter(Replies::alarms, BotCommand.HEALTH.typed());
+    ParsedCommand answerAlarms() {
+        return answerWithPreface(FreeTextReplies::describeAlarms, BotCommand.HEALTH.typed());
     }
 
-    private static String alarms(ClusterState seen) {
+    private static String describeAlarms(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return "I cannot tell now which alarms are active.";
         }
@@ -126,36 +129,36 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
         return kinds.isEmpty() ? "No alarm is active." : "Active alarms: " + String.join(", ", kinds) + ".";
     }
 
-    ParsedCommand compaction() {
-        return advice(
+    ParsedCommand adviseFreeSpace() {
+        return advise(
                 "`free space` compacts, defragments and disarms the alarm NOSPACE. I disarm no other alarm on request.",
-                "Say `" + here("free space") + "`, or `" + here("diagnose") + "` to see what is wrong.",
+                "Say `" + addCluster("free space") + "`, or `" + addCluster("diagnose") + "` to see what is wrong.",
                 "free space",
                 "diagnose");
     }
 
-    ParsedCommand advice(String why, String instead, String... commands) {
+    ParsedCommand advise(String why, String instead, String... commands) {
         return ParsedCommand.NotUnderstood.of(
-                why, instead, Stream.of(commands).map(this::here).toList());
+                why, instead, Stream.of(commands).map(this::addCluster).toList());
     }
 
-    private Stream<String> members() {
-        return cluster.map(known::within).orElse(known).hosts().stream()
-                .map(Known.Host::word)
+    private Stream<String> memberWords() {
+        return cluster.map(known::limitTo).orElse(known).hosts().stream()
+                .map(KnownNames.Host::word)
                 .distinct();
     }
 
-    private static String diagnose(Optional<String> member) {
-        return on(Verb.DIAGNOSE, member.orElse("")).typed();
+    private static String diagnoseCommand(Optional<String> member) {
+        return memberCommand(Verb.DIAGNOSE, member.orElse("")).typed();
     }
 
     /// `member` is the word that the person has used, which need not be an address.
-    static BotCommand on(Verb verb, String member) {
+    static BotCommand memberCommand(Verb verb, String member) {
         return new BotCommand(verb, member, "");
     }
 
     /// Names the cluster where the room has several.
-    String here(String command) {
+    String addCluster(String command) {
         return command
                 + cluster.filter(_ -> known.clusters().size() > 1)
                         .map(name -> " on " + name)

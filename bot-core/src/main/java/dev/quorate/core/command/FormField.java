@@ -6,12 +6,12 @@ import dev.quorate.core.plan.Phrase;
 ///
 /// - `name`: unique in its command, one word in lower case
 /// - `about`: one clause for the person who fills it in
-public record Field(String name, Phrase.Kind kind, boolean required, String about) {
-    static Field of(String name, Phrase.Kind kind, boolean required) {
-        return new Field(name, kind, required, about(kind));
+public record FormField(String name, Phrase.Kind kind, boolean required, String about) {
+    static FormField of(String name, Phrase.Kind kind, boolean required) {
+        return new FormField(name, kind, required, describe(kind));
     }
 
-    private static String about(Phrase.Kind kind) {
+    private static String describe(Phrase.Kind kind) {
         return switch (kind) {
             case MEMBER -> "an IP address, a host name, a member's name or its hex id";
             case MEMBERS -> "members with commas between: addresses, names or hex ids";
@@ -30,7 +30,7 @@ public record Field(String name, Phrase.Kind kind, boolean required, String abou
 
     /// Converts a form value to command text. A one-word argument stays one word, so that no part of it can be parsed
     /// as a keyword of the command.
-    String typed(String value) {
+    String toCommandText(String value) {
         return switch (kind) {
             case COMMAND, REASON -> value.strip();
             case TIME -> value.replaceAll("\\s+", "");

@@ -1,0 +1,306 @@
+package dev.quorate.core.command;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Target;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Understands people who do not know the commands. Their words become a question, or advice with the command to say.
+/// They never become a vote or an order, and only the fixed [#SHORTHANDS] ask for a plan.
+public record FreeTextParser(Grammar grammar, KnownNames known) {
+    /// What follows in a longer paste is not read.
+    private static final int LONGEST = 16_000;
+
+    private static final Pattern ADDRESSING = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
+
+    /// Whoever shouts, or writes a sentence or a script that we do not know, most likely has an incident.
+    private static final Pattern URGENT = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
+
+    /// A whole phrase in lower case, and the command for it.
+    private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
+            Map.entry("(?:re)?start (?:etcd |member )?(?:on )?([\\w.:-]+)( on \\S+)?", "restart member $1$2"),
+            Map.entry(
+                    "(?:(?:take|make|save) (?:a )?|etcdctl )?(?:snapshot|backup)(?: save)?( on \\S+)?",
+                    "save snapshot$1"),
+            Map.entry("(?:etcdctl )?defrag(?:ment)?(?: etcd)?( on \\S+)?", "defragment cluster$1"),
+            Map.entry("ack(?:ed|ing|nowledged?)( on \\S+)?", "ack$1"));
+
+    /// Parses a line that is addressed to the bot as a command, or as a shorthand for one.
+    public static ParsedCommand parseCommand(Grammar grammar, String line) {
+        var parsed = grammar.parse(line);
+        return parsed instanceof ParsedCommand.NotUnderstood
+                ? grammar.parse(expandShorthand(stripBotName(line)))
+                : parsed;
+    }
+
+    private static String stripBotName(String line) {
+        return ADDRESSING.matcher(line.strip()).replaceFirst("");
+    }
+
+    private static String expandShorthand(String line) {
+        var parts = line.split("(?i)\\sbecause\\s", 2);
+        var plain = parts[0].length() > CommandWords.LONGEST
+                ? ""
+                : CommandWords.of(parts[0].replace('?', ' ')).toLine().toLowerCase(Locale.ROOT);
+        return SHORTHANDS.stream()
+                .filter(one -> plain.matches(one.getKey()))
+                .map(one -> plain.replaceFirst("^(?:" + one.getKey() + ")$", one.getValue()))
+                .filter(command ->
+                        !Synonyms.contains(CommandWords.of(command).words().getLast())
+                                || !command.startsWith("restart"))
+                .findFirst()
+                .map(command -> command + (parts.length == 2 ? " because " + parts[1] : ""))
+                .orElse(line);
+    }
+
+    /// Returns what an addressed message means. A [InformalDecision] is left as it is, since its answer depends on
+    /// the runs.
+    ///
+    /// - `parsed`: what [#parseCommand] made of it
+    /// - `typed`: the message with its line breaks
+    public ParsedCommand interpret(ParsedCommand parsed, String typed) {
+        if (isMeant(parsed)
+                ? !(isHelp(parsed) && isCryForHelp(typed))
+                : InformalDecision.of(typed).isPresent()) {
+            return parsed;
+        }
+        var text = sanitize(typed);
+        var sentence = Sentence.of(text, known);
+        var replies = new FreeTextReplies(grammar, known, sentence.cluster());
+        var planRequests = new PlanRequestMatcher(sentence, replies);
+        var botRequests = new BotRequestMatcher(sentence, replies);
+        var begun = grammar.findCommand(text).filter(command -> !command.isQuestion());
+        if (begun.isPresent()) {
+            return interpretRest(begun.get(), text, sentence, replies).orElse(parsed);
+        }
+        var questions = new QuestionMatcher(sentence, replies);
+        return parseCorrected(text, parsed)
+                .or(() -> findObjection(text, sentence))
+                .or(() -> interpretPaste(text, sentence, replies))
+                .or(botRequests::match)
+                .or(() -> findHesitation(sentence))
+                .or(planRequests::match)
+                .or(questions::matchSpecific)
+                .or(() -> findInformalVote(sentence, replies))
+                .or(planRequests::matchUnknownChange)
+                .or(() -> new ObjectionMatcher(sentence).isPossible() ? assumeObjection(questions) : Optional.empty())
+                .or(questions::matchDiagnosis)
+                .or(() -> Optional.of(replies.advise("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
+                        .filter(_ -> questions.isSmallTalk()))
+                .or(() -> guessIntent(text, questions))
+                .orElse(parsed);
+    }
+
+    private static String sanitize(String typed) {
+        return stripBotName(PasswordMasker.mask(typed.substring(0, Math.min(LONGEST, typed.length())))
+                .replace('\u00a0', ' '));
+    }
+
+    /// Reads words that begin like a plan, a vote or an order, and go on in another way.
+    private Optional<ParsedCommand> interpretRest(
+            CommandDefinition begun, String text, Sentence sentence, FreeTextReplies replies) {
+        var botRequests = new BotRequestMatcher(sentence, replies);
+        if (begun.meaning() instanceof CommandDefinition.RunControl(var runAction)
+                && (runAction == ParsedCommand.RunAction.STOP || runAction == ParsedCommand.RunAction.ABORT)) {
+            return findObjection(text, sentence).or(botRequests::matchQuiet).or(() -> findHesitation(sentence));
+        }
+        if (begun.meaning() instanceof CommandDefinition.Ack) {
+            return findObjection(text, sentence).or(botRequests::matchAck);
+        }
+        return begun.isDecision()
+                ? Optional.empty()
+                : botRequests
+                        .matchDryRun()
+                        .filter(_ -> !(begun.meaning() instanceof CommandDefinition.Preview)
+                                || new PlanRequestMatcher(sentence, replies)
+                                        .findMentionedPlan()
+                                        .isPresent())
+                        .or(() -> new PlanRequestMatcher(sentence, replies)
+                                .match()
+                                .filter(_ -> sentence.clauses().size() == 1));
+    }
+
+    /// Admits that the words were not understood.
+    private Optional<ParsedCommand> guessIntent(String text, QuestionMatcher questions) {
+        var mayMatter = questions.mayBeAboutCluster()
+                || (URGENT.matcher(text).find() && grammar.correctTypos(text).isEmpty());
+        return assumeObjection(questions)
+                .or(() -> Optional.of(questions
+                        .replies()
+                        .diagnoseWithPreface(
+                                Grammar.NOT_UNDERSTOOD, questions.sentence().onlyKnownHost())))
+                .filter(_ -> mayMatter);
+    }
+
+    /// While a plan is open, unknown words may object to it, and a diagnosis would answer with the very cure that they
+    /// object to.
+    private Optional<ParsedCommand> assumeObjection(QuestionMatcher questions) {
+        return !questions.mayBeCryForHelp() && known.hasOpenRun().getAsBoolean()
+                ? Optional.of(new ParsedCommand.Objection(questions.sentence().hostNames(), false))
+                : Optional.empty();
+    }
+
+    /// Returns the objection in words that nobody addressed to the bot, unless they are a command.
+    public Optional<ParsedCommand.Objection> findOverheardObjection(ParsedCommand parsed, String typed) {
+        var text = sanitize(typed);
+        if (isMeant(parsed)
+                || grammar.findCommand(text).filter(FreeTextParser::isVote).isPresent()) {
+            return Optional.empty();
+        }
+        return findObjection(text, Sentence.of(text, known)).map(ParsedCommand.Objection.class::cast);
+    }
+
+    private static boolean isVote(CommandDefinition command) {
+        return command.isDecision() && !(command.meaning() instanceof CommandDefinition.RunControl);
+    }
+
+    /// Whether words that nobody addressed to the bot are for it. `logs look fine` only begins like a question. A
+    /// mistyped plan, vote or order is answered, because silence would look like acceptance.
+    public boolean isForUs(ParsedCommand parsed, String line) {
+        return switch (parsed) {
+            case ParsedCommand.NotUnderstood no ->
+                no.command()
+                        && grammar.findCommand(line)
+                                .filter(CommandDefinition::isQuestion)
+                                .isEmpty();
+            case ParsedCommand.ClusterQuestion clusterQuestion ->
+                isMeant(parsed)
+                        && clusterQuestion.member().stream()
+                                .allMatch(member -> Sentence.findMention(lower(member.word()), known)
+                                        .isPresent());
+            case ParsedCommand other -> isMeant(other);
+        };
+    }
+
+    /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
+    private boolean isMeant(ParsedCommand parsed) {
+        return switch (parsed) {
+            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
+            case ParsedCommand.ClusterQuestion(_, var cluster, var member) ->
+                isCluster(cluster)
+                        && member.map(Target::word).map(FreeTextParser::lower).stream()
+                                .allMatch(word -> isHost(word)
+                                        || !(Synonyms.contains(word)
+                                                || known.findCluster(word).isPresent()));
+            case ParsedCommand.BotQuestion(var kind, var cluster, var word) ->
+                isCluster(cluster)
+                        && (word.isEmpty()
+                                || kind == ParsedCommand.QuestionKind.UPGRADE
+                                || isArgument(kind, lower(word)));
+            case ParsedCommand.Ack(var cluster, var word, _) ->
+                isCluster(cluster) && isCluster(word.map(ClusterName::new));
+            case ParsedCommand.PlanRequest _,
+                    ParsedCommand.Quiet _,
+                    ParsedCommand.Recheck _,
+                    ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.RunControl _ -> true;
+        };
+    }
+
+    private boolean isArgument(ParsedCommand.QuestionKind kind, String word) {
+        return kind == ParsedCommand.QuestionKind.HELP
+                ? !grammar.complete(word).isEmpty() && !Synonyms.findTerm(word).equals(Optional.of(Synonyms.FILLER))
+                : !Synonyms.contains(word)
+                        && !isHost(word)
+                        && known.findCluster(word).isEmpty();
+    }
+
+    /// A word that means nothing else may be a cluster of another room, and gets that answer.
+    private boolean isCluster(Optional<ClusterName> named) {
+        return named.map(name -> lower(name.value())).stream()
+                .allMatch(word -> known.findCluster(word).isPresent() || !(isHost(word) || Synonyms.contains(word)));
+    }
+
+    private boolean isHost(String word) {
+        return !known.findHosts(word).isEmpty();
+    }
+
+    private static boolean isHelp(ParsedCommand parsed) {
+        return parsed instanceof ParsedCommand.BotQuestion question
+                && question.kind() == ParsedCommand.QuestionKind.HELP;
+    }
+
+    private static boolean isCryForHelp(String help) {
+        return help.contains("!") || lower(help).contains("please");
+    }
+
+    /// An error wins over the command that it came from.
+    private Optional<ParsedCommand> interpretPaste(String text, Sentence sentence, FreeTextReplies replies) {
+        var advice = new EtcdctlTranslator(replies).translate(EtcdctlCall.findAll(text));
+        var failed =
+                PastedErrorMatcher.containsError(text) || (advice.isEmpty() && PastedErrorMatcher.isLongPaste(text));
+        return failed
+                ? Optional.of(replies.answerDiagnose(sentence.onlyKnownHost()))
+                : advice.map(reply -> PasswordMasker.wasMasked(text) ? addPasswordWarning(reply) : reply);
+    }
+
+    /// Any other answer to `please do not go on with this` would look as if the run had stopped. A pasted log may
+    /// have such words too, and a pasted password needs its warning.
+    private static Optional<ParsedCommand> findObjection(String text, Sentence sentence) {
+        var isPaste = PasswordMasker.wasMasked(text)
+                || (PastedErrorMatcher.containsError(text) && PastedErrorMatcher.isLongPaste(text));
+        return !isPaste && new ObjectionMatcher(sentence).isFirm()
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
+                : Optional.empty();
+    }
+
+    private Optional<ParsedCommand> findHesitation(Sentence sentence) {
+        return new ObjectionMatcher(sentence).isHesitant() && known.hasOpenRun().getAsBoolean()
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
+                : Optional.empty();
+    }
+
+    private static Optional<ParsedCommand> findInformalVote(Sentence sentence, FreeTextReplies replies) {
+        return Optional.of(replies.advise(
+                        "These words are no vote.",
+                        "Use the buttons on the plan's card, or say `approve` and the plan's id. `status` shows the"
+                                + " open plans.",
+                        "status"))
+                .filter(_ -> sentence.hasTerm("approved?|deny"));
+    }
+
+    private static ParsedCommand addPasswordWarning(ParsedCommand reply) {
+        return reply instanceof ParsedCommand.NotUnderstood no
+                ? no.appendReason("Your message has a password in it: delete the message.")
+                : reply;
+    }
+
+    /// A command but for a typo, a question mark or a `please`. A question is answered; anything else keeps the
+    /// grammar's suggestion.
+    private Optional<ParsedCommand> parseCorrected(String text, ParsedCommand parsed) {
+        var plain =
+                CommandWords.of(text.replace('?', ' '))
+                        .toLine()
+                        .transform(line -> List.of(line.split(" ", -1)))
+                        .stream()
+                        .filter(word -> !Synonyms.findTerm(lower(word)).equals(Optional.of(Synonyms.FILLER)))
+                        .collect(Collectors.joining(" "));
+        return grammar.correctTypos(plain)
+                .map(grammar::parse)
+                .filter(this::isMeant)
+                .flatMap(meant -> {
+                    if (meant instanceof ParsedCommand.BotQuestion || meant instanceof ParsedCommand.ClusterQuestion) {
+                        return Optional.of(meant)
+                                .filter(_ -> !isHelp(meant)
+                                        || (!isCryForHelp(text)
+                                                && !isHelp(parsed)
+                                                && plain.length() + 1 >= text.length()));
+                    }
+                    return Optional.of(parsed)
+                            .filter(_ -> grammar.correctTypos(text)
+                                    .map(grammar::parse)
+                                    .filter(this::isMeant)
+                                    .isPresent());
+                });
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+}
