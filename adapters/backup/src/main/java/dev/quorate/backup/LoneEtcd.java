@@ -3,8 +3,8 @@ package dev.quorate.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.database.FileBytes;
-import dev.quorate.core.database.WholeDatabase;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Brake;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -38,9 +38,9 @@ record LoneEtcd(Scratch scratch, EtcdPrograms.Kit toolset, Brake brake) {
     /// Users and roles stay as they are, and the hash does not cover the switch.
     void switchOffLogin() throws IOException {
         var database = scratch.folder().resolve("data/member/snap/db");
-        try (var bytes = new FileBytes(database);
+        try (var bytes = new FileByteSource(database);
                 var file = new RandomAccessFile(database.toFile(), "rw")) {
-            var offset = WholeDatabase.loginSwitch(bytes);
+            var offset = SnapshotInspector.findAuthFlagOffset(bytes);
             if (offset.isPresent()) {
                 file.seek(offset.getAsLong());
                 file.write(0);

@@ -5,10 +5,10 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.database.Bytes;
-import dev.quorate.core.database.FileBytes;
-import dev.quorate.core.database.KeyUsage;
-import dev.quorate.core.database.WholeDatabase;
+import dev.quorate.core.database.ByteSource;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.KeyUsageScanner;
+import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Brake;
@@ -48,29 +48,29 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
 
     @Override
     public Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException {
-        try (var file = new FileBytes(Path.of(snapshot.path()))) {
+        try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             var sum = Sha256.newDigest();
             for (var at = 0L; at < file.size(); at += BUFFER_BYTES) {
                 brake.check();
                 sum.update(file.read(at, (int) Math.min(BUFFER_BYTES, file.size() - at)));
             }
             return Sha256.toHex(sum).equals(snapshot.sha256())
-                    ? WholeDatabase.damage(new Breakable(file, brake))
+                    ? SnapshotInspector.findDamage(new Breakable(file, brake))
                     : Optional.of("it does not match its checksum");
         }
     }
 
     @Override
     public Optional<KeyCount> keys(Snapshot snapshot, Brake brake) throws IOException {
-        try (var file = new FileBytes(Path.of(snapshot.path()))) {
-            return KeyUsage.count(new Breakable(file, brake), snapshot.revision());
+        try (var file = new FileByteSource(Path.of(snapshot.path()))) {
+            return KeyUsageScanner.countKeys(new Breakable(file, brake), snapshot.revision());
         }
     }
 
     @Override
     public Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException {
-        try (var file = new FileBytes(Path.of(snapshot.path()))) {
-            var version = WholeDatabase.version(file);
+        try (var file = new FileByteSource(Path.of(snapshot.path()))) {
+            var version = SnapshotInspector.readVersion(file);
             if (version.isEmpty()) {
                 return new NoProgram("it does not say which etcd made it");
             }
@@ -152,12 +152,12 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
         return line.substring(Math.max(0, line.indexOf("\"msg\":"))).replace('`', '\'');
     }
 
-    private static final class Breakable implements Bytes {
-        private final Bytes file;
+    private static final class Breakable implements ByteSource {
+        private final ByteSource file;
         private final Brake brake;
         private long reads;
 
-        Breakable(Bytes file, Brake brake) {
+        Breakable(ByteSource file, Brake brake) {
             this.file = file;
             this.brake = brake;
         }

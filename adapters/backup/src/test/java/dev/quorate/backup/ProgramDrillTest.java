@@ -11,8 +11,8 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Sha256;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.database.FileBytes;
-import dev.quorate.core.database.WholeDatabase;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.SnapshotInspector;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.RestoreDrill;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -161,9 +161,9 @@ final class ProgramDrillTest {
     }
 
     private static EtcdPrograms.Kit kit() throws Exception {
-        try (var file = new FileBytes(Path.of(saved.path()))) {
+        try (var file = new FileByteSource(Path.of(saved.path()))) {
             return new EtcdPrograms(OneEtcd.programs())
-                    .fitting(WholeDatabase.version(file).orElseThrow())
+                    .fitting(SnapshotInspector.readVersion(file).orElseThrow())
                     .orElseThrow();
         }
     }

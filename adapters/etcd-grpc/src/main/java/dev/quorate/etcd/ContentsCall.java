@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Usage;
-import dev.quorate.core.database.Bytes;
-import dev.quorate.core.database.KeyUsage;
+import dev.quorate.core.database.ByteSource;
+import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.port.Disk;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
@@ -32,7 +32,8 @@ import java.util.function.Function;
 
 /// Finds out what a member holds, without keeping any of it.
 final class ContentsCall {
-    /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its start.
+    /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its
+    /// start.
     private static final List<String> OF_KUBERNETES = List.of("compact_rev_key", "/registry/namespaces/default");
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -74,8 +75,8 @@ final class ContentsCall {
         }
     }
 
-    /// Empty if the member does not tell, as when the user may not read all keys, or if its metrics show too many keys.
-    /// Without metrics, the search finds the end of the history by reading beyond it.
+    /// Empty if the member does not tell, as when the user may not read all keys, or if its metrics show too many
+    /// keys. Without metrics, the search finds the end of the history by reading beyond it.
     Optional<KeyHistory> keyHistory(Url endpoint, Optional<Metrics> metrics, Deadline deadline) {
         if (metrics.filter(KeyHistory::isTooLargeToSearch).isPresent()) {
             return Optional.empty();
@@ -134,7 +135,7 @@ final class ContentsCall {
             try (var file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
                 download(endpoint, deadline, file);
-                return KeyUsage.of(new Downloaded(file, file.size(), deadline));
+                return KeyUsageScanner.measure(new Downloaded(file, file.size(), deadline));
             }
         } catch (NoRoom _) {
             return new Usage.Unread("the disk of " + directory + " has no room for a copy of the database");
@@ -191,7 +192,7 @@ final class ContentsCall {
         }
     }
 
-    private record Downloaded(FileChannel file, long size, Deadline deadline) implements Bytes {
+    private record Downloaded(FileChannel file, long size, Deadline deadline) implements ByteSource {
         @Override
         public ByteBuffer read(long offset, int length) throws IOException {
             var bytes = ByteBuffer.allocate(length);

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.database.EtcdDatabase;
-import dev.quorate.core.database.FileBytes;
+import dev.quorate.core.database.FileByteSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +34,10 @@ final class SnapshotAlarms {
     }
 
     static Optional<DatabaseEnd> end(Path snapshot) {
-        try (var file = new FileBytes(snapshot)) {
-            return EtcdDatabase.end(file) instanceof EtcdDatabase.Found(var end) ? Optional.of(end) : Optional.empty();
+        try (var file = new FileByteSource(snapshot)) {
+            return EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Found(var end)
+                    ? Optional.of(end)
+                    : Optional.empty();
         } catch (IOException e) {
             LOG.warn("the database in {} cannot be read", snapshot, e);
             return Optional.empty();

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
 import dev.quorate.core.cluster.SnapshotLogin.Cause;
-import dev.quorate.core.database.FileBytes;
+import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.StoredAuth;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ final class SnapshotLogins {
     }
 
     private static Optional<StoredAuth> read(Snapshot snapshot, String user) {
-        try (var file = new FileBytes(Path.of(snapshot.path()))) {
+        try (var file = new FileByteSource(Path.of(snapshot.path()))) {
             return Optional.of(StoredAuth.read(file, user));
         } catch (IOException e) {
             LOG.debug("the users in {} cannot be read", snapshot.path(), e);

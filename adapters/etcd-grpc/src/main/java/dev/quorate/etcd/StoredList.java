@@ -2,7 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.database.PassingDatabase;
+import dev.quorate.core.database.StreamingMemberReader;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.grpc.StatusRuntimeException;
@@ -24,12 +24,12 @@ record StoredList(Logins logins) {
     }
 
     private static StoredMembers passing(MaintenanceGrpc.MaintenanceBlockingStub etcd) {
-        var database = new PassingDatabase();
+        var database = new StreamingMemberReader();
         var parts = etcd.snapshot(SnapshotRequest.getDefaultInstance());
         try {
             while (parts.hasNext()) {
                 var part = parts.next().getBlob().toByteArray();
-                if (database.take(part, 0, part.length)) {
+                if (database.consume(part, 0, part.length)) {
                     break;
                 }
             }

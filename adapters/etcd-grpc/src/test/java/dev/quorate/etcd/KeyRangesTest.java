@@ -7,8 +7,8 @@ import dev.quorate.core.cluster.KeyCount;
 import dev.quorate.core.cluster.KeyFall;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.database.FileBytes;
-import dev.quorate.core.database.KeyUsage;
+import dev.quorate.core.database.FileByteSource;
+import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -100,8 +100,9 @@ final class KeyRangesTest {
         fill("/sessions/", 20, grant(1));
         var _ = etcd.call(new EtcdCall.Save("keys.db"), endpoint, Await.DEADLINE);
 
-        try (var file = new FileBytes(Path.of(etcd.snapshots().getFirst().path()))) {
-            assertThat(KeyUsage.count(file, 4)).contains(new KeyCount(4, 26, OptionalLong.of(6), OptionalLong.of(3)));
+        try (var file = new FileByteSource(Path.of(etcd.snapshots().getFirst().path()))) {
+            assertThat(KeyUsageScanner.countKeys(file, 4))
+                    .contains(new KeyCount(4, 26, OptionalLong.of(6), OptionalLong.of(3)));
         }
     }
 

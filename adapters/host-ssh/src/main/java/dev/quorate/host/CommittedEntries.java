@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,13 +18,13 @@ final class CommittedEntries {
     /// The fields of `etcdserverpb.InternalRaftRequest` for put, delete, transaction and the end of a lease.
     private static final Set<Integer> WRITES = Set.of(4, 5, 6, 9);
 
-    private final Predicate<ProtoFields> wanted;
+    private final Predicate<ProtobufFields> wanted;
     private final Deque<LogEntry> uncommitted = new ArrayDeque<>();
     private Optional<LogEntry> committed = Optional.empty();
     private long lastIndex;
     private long commit;
 
-    private CommittedEntries(Predicate<ProtoFields> wanted) {
+    private CommittedEntries(Predicate<ProtobufFields> wanted) {
         this.wanted = wanted;
     }
 
@@ -39,7 +39,7 @@ final class CommittedEntries {
     /// `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`, `raftpb.HardState{commit=3}`, `walpb.Snapshot{index=1}`.
     void note(WalRecords.Whole record) {
         if (record.type() == WalEnd.ENTRY) {
-            append(ProtoFields.ofStart(record.start()));
+            append(ProtobufFields.ofTruncated(record.start()));
         } else if (record.type() == WalEnd.STATE) {
             commitUpTo(record.data().number(3));
         } else if (record.type() == WalEnd.SNAPSHOT && record.data().number(1) > commit) {
@@ -57,7 +57,7 @@ final class CommittedEntries {
                         .or(() -> committed);
     }
 
-    private void append(ProtoFields entry) {
+    private void append(ProtobufFields entry) {
         lastIndex = entry.number(3);
         // An entry replaces all from its index on.
         while (!uncommitted.isEmpty() && uncommitted.getLast().index() >= lastIndex) {
@@ -85,8 +85,8 @@ final class CommittedEntries {
     }
 
     /// A request of the v2 API, such as a member's announcement of itself, has its method in field 2.
-    private static boolean isWrite(ProtoFields entry) {
-        var fields = ProtoFields.ofStart(entry.bytes(4)).pieces().keySet();
+    private static boolean isWrite(ProtobufFields entry) {
+        var fields = ProtobufFields.ofTruncated(entry.bytes(4)).pieces().keySet();
         return entry.number(1) == 0 && !fields.contains(2) && fields.stream().anyMatch(WRITES::contains);
     }
 

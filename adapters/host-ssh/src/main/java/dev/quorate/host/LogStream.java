@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.database.Bytes;
+import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.EtcdDatabase;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -137,9 +137,11 @@ final class LogStream implements StreamDrainer.Condition {
     }
 
     /// If a page of the database is unreadable, the log on the same disk may still be readable.
-    private static Optional<DatabaseEnd> end(Bytes file) {
+    private static Optional<DatabaseEnd> end(ByteSource file) {
         try {
-            return EtcdDatabase.end(file) instanceof EtcdDatabase.Found(var end) ? Optional.of(end) : Optional.empty();
+            return EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Found(var end)
+                    ? Optional.of(end)
+                    : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.StoredMembership;
 import dev.quorate.core.cluster.StoredMembership.ConfChange;
 import dev.quorate.core.database.EtcdDatabase;
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class LoggedMembers {
                 changes.removeLast();
             }
             if (record.data().number(1) == WalEnd.CONF_CHANGE) {
-                changes.add(parse(index, ProtoFields.of(record.data().bytes(4))));
+                changes.add(parse(index, ProtobufFields.of(record.data().bytes(4))));
             }
         }
     }
@@ -69,7 +69,7 @@ final class LoggedMembers {
     }
 
     /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`. A promotion is an add whose context says so.
-    private static ConfChange parse(long index, ProtoFields change) {
+    private static ConfChange parse(long index, ProtobufFields change) {
         var json = StandardCharsets.UTF_8.decode(change.bytes(4).duplicate()).toString();
         var adding = json.contains("\"isPromote\":true") ? ConfChange.Kind.PROMOTE : ConfChange.Kind.ADD;
         var kind = change.number(2) == WalEnd.REMOVE_NODE

@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.Map;
 /// etcd would apply that removal and exit, at this start and at every later one.
 final class OwnRemoval {
     private long member;
-    private final List<ProtoFields> entries = new ArrayList<>();
+    private final List<ProtobufFields> entries = new ArrayList<>();
 
     /// `Metadata{NodeID=1}`, `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`, `raftpb.HardState{commit=3}`.
     void note(WalRecords.Whole record) {
@@ -22,7 +22,7 @@ final class OwnRemoval {
                 entries.removeLast();
             }
             if (removesIt(data)) {
-                entries.add(new ProtoFields(Map.of(2, data.number(2), 3, data.number(3)), Map.of()));
+                entries.add(new ProtobufFields(Map.of(2, data.number(2), 3, data.number(3)), Map.of()));
             } else if (!entries.isEmpty()) {
                 entries.add(data);
             }
@@ -39,16 +39,16 @@ final class OwnRemoval {
     }
 
     /// Returns the entries from the removal on, with an empty one in its place. None if there is no such removal.
-    List<ProtoFields> without() {
+    List<ProtobufFields> without() {
         return List.copyOf(entries);
     }
 
     /// `raftpb.ConfChange{Type=2, NodeID=3}`.
-    private boolean removesIt(ProtoFields entry) {
+    private boolean removesIt(ProtobufFields entry) {
         if (entry.number(1) != WalEnd.CONF_CHANGE) {
             return false;
         }
-        var change = ProtoFields.of(entry.bytes(4));
+        var change = ProtobufFields.of(entry.bytes(4));
         return change.number(2) == WalEnd.REMOVE_NODE && change.number(3) == member;
     }
 }

@@ -1,13 +1,13 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.Bytes;
+import dev.quorate.core.database.ByteSource;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 
 /// A file on the host, read through a script that answers `OFFSET LENGTH` with a line of base64.
-record RemoteFile(long size, Questions questions, CappedLines answers) implements Bytes {
+record RemoteFile(long size, Questions questions, CappedLines answers) implements ByteSource {
     @Override
     public ByteBuffer read(long offset, int length) throws IOException {
         questions.ask(offset + " " + length);

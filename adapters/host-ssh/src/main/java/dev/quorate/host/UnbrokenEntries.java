@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 
 /// Follows a log's records and finds out whether it still has every entry that its member ever applied. A start with
 /// force-new-cluster drops entries and keeps their effect on the database. It then uses their indexes again, and
@@ -12,7 +12,7 @@ final class UnbrokenEntries {
     /// `raftpb.Entry{Type=1, Index=3, Data=4}`.
     void note(WalRecords.Whole record) {
         if (record.type() == WalEnd.ENTRY) {
-            var entry = ProtoFields.ofStart(record.start());
+            var entry = ProtobufFields.ofTruncated(record.start());
             broken |= entry.number(3) != last + 1 || isForced(entry);
             last = entry.number(3);
         }
@@ -24,11 +24,11 @@ final class UnbrokenEntries {
     }
 
     /// `raftpb.ConfChange{ID=1, Type=2}`. The id is that of the request.
-    private static boolean isForced(ProtoFields entry) {
+    private static boolean isForced(ProtobufFields entry) {
         if (entry.number(1) != WalEnd.CONF_CHANGE) {
             return false;
         }
-        var change = ProtoFields.ofStart(entry.bytes(4));
+        var change = ProtobufFields.ofTruncated(entry.bytes(4));
         return change.number(2) == WalEnd.REMOVE_NODE && change.number(1) == 0;
     }
 }

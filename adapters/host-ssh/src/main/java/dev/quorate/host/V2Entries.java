@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -21,8 +21,8 @@ final class V2Entries {
         if (record.type() == WalEnd.SNAPSHOT) {
             snapshot = Math.max(snapshot, record.data().number(1));
         } else if (record.type() == WalEnd.ENTRY) {
-            var entry = ProtoFields.ofStart(record.start());
-            if (entry.number(1) == 0 && isOfAClient(ProtoFields.ofStart(entry.bytes(4)))) {
+            var entry = ProtobufFields.ofTruncated(record.start());
+            if (entry.number(1) == 0 && isOfAClient(ProtobufFields.ofTruncated(entry.bytes(4)))) {
                 last = entry.number(3);
             }
         }
@@ -33,7 +33,7 @@ final class V2Entries {
     }
 
     /// `etcdserverpb.Request{Method=2, Path=3}`. A request of the v3 API has no field 2.
-    private static boolean isOfAClient(ProtoFields request) {
+    private static boolean isOfAClient(ProtobufFields request) {
         var method = text(request.bytes(2));
         return METHOD.matcher(method).matches()
                 && !OWN.matcher(method + " " + text(request.bytes(3))).matches();

@@ -1,7 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.LogEnd;
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -96,7 +96,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
 
     /// `raftpb.Entry{Type=1, Term=2, Index=3}`, `raftpb.HardState{term=1, vote=2, commit=3}`,
     /// `walpb.Snapshot{index=1, term=2}`.
-    private WalEnd after(long type, ProtoFields data) {
+    private WalEnd after(long type, ProtobufFields data) {
         if (type == ENTRY) {
             return new WalEnd(true, data.number(2), data.number(3), seenTerm, vote, commit, snapshot);
         }

@@ -3,7 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -25,12 +25,12 @@ final class WalHead {
     static Optional<WalIdentity> read(byte[] head) {
         var bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
         var record = frame(bytes);
-        while (record.isPresent() && ProtoFields.of(record.get()).number(1) == WalRecords.CHECKSUM) {
+        while (record.isPresent() && ProtobufFields.of(record.get()).number(1) == WalRecords.CHECKSUM) {
             record = frame(bytes);
         }
-        return record.map(ProtoFields::of)
+        return record.map(ProtobufFields::of)
                 .filter(fields -> fields.number(1) == WalEnd.METADATA)
-                .map(fields -> ProtoFields.of(fields.bytes(3)))
+                .map(fields -> ProtobufFields.of(fields.bytes(3)))
                 .map(ids -> new WalIdentity(new MemberId(ids.number(1)), new ClusterId(ids.number(2))))
                 .filter(identity -> !identity.member().isNobody());
     }
@@ -38,8 +38,8 @@ final class WalHead {
     /// Returns the metadata record with the member and cluster IDs, in hex, as etcd writes it.
     static String metadata(WalIdentity identity) {
         var message = new ByteArrayOutputStream();
-        ProtoFields.writeNumber(message, 1, identity.member().value());
-        ProtoFields.writeNumber(message, 2, identity.cluster().value());
+        ProtobufFields.writeNumber(message, 1, identity.member().value());
+        ProtobufFields.writeNumber(message, 2, identity.cluster().value());
         return HexFormat.of().formatHex(message.toByteArray());
     }
 

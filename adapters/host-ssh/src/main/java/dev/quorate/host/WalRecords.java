@@ -1,6 +1,6 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class WalRecords {
     sealed interface Next {}
 
     /// `data` is complete only in a short or a kept record. `start` has its first bytes in any case.
-    record Whole(long type, ProtoFields data, ByteBuffer start) implements Next {}
+    record Whole(long type, ProtobufFields data, ByteBuffer start) implements Next {}
 
     /// No more records.
     record End() implements Next {}
@@ -99,7 +99,7 @@ final class WalRecords {
         }
         var start = offset;
         var first = piece(start + length + padding);
-        var record = ProtoFields.ofStart(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
+        var record = ProtobufFields.ofTruncated(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
         var sum = ResumableCrc32c.update(checksum, record.bytes(3));
         var torn = hasEmptySector(first, start);
         var rest = new ByteArrayOutputStream();
@@ -126,7 +126,7 @@ final class WalRecords {
                         .put(rest.toByteArray())
                         .flip();
         return fits(record, sum)
-                ? new Whole(record.number(1), ProtoFields.of(data), record.bytes(3))
+                ? new Whole(record.number(1), ProtobufFields.of(data), record.bytes(3))
                 : last && torn
                         ? new Torn()
                         : new Damaged("the record at byte " + start + " does not match its checksum");
@@ -138,7 +138,7 @@ final class WalRecords {
     }
 
     /// A checksum record holds the previous file's final checksum. If that is unknown, the record is trusted.
-    private boolean fits(ProtoFields record, int sum) {
+    private boolean fits(ProtobufFields record, int sum) {
         var known = checksum;
         var claimed = (int) record.number(2);
         checksum = claimed;

@@ -2,7 +2,7 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.database.ProtobufFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 /// writes the same record to its own log. See docs/development/decisions/0010-commit-before-a-lone-start.md.
 ///
 /// - `rewritten`: entries that are written before it. Each replaces the one with its index, if there is one
-record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<ProtoFields> rewritten) {
+record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<ProtobufFields> rewritten) {
     /// Returns the tail with one more entry, in which the learner promotes itself. etcd cannot start a learner alone.
     /// `raftpb.ConfChange{Type=2, NodeID=3, Context=4}`, where the type 0 adds a voter.
     WalTail promoting(MemberId learner) {
         var change = new ByteArrayOutputStream();
-        ProtoFields.writeNumber(change, 2, 0);
-        ProtoFields.writeNumber(change, 3, learner.value());
+        ProtobufFields.writeNumber(change, 2, 0);
+        ProtobufFields.writeNumber(change, 3, learner.value());
         var context = "{\"id\":" + Long.toUnsignedString(learner.value()) + ",\"isPromote\":true}";
-        ProtoFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
-        var entry = new ProtoFields(
+        ProtobufFields.writeBytes(change, 4, context.getBytes(StandardCharsets.US_ASCII));
+        var entry = new ProtobufFields(
                 Map.of(1, 1L, 2, log.term(), 3, log.index() + 1), Map.of(4, ByteBuffer.wrap(change.toByteArray())));
         return new WalTail(
                 file,
@@ -61,22 +61,22 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     private static int append(ByteArrayOutputStream records, long type, byte[] data, int before) {
         var checksum = ResumableCrc32c.update(before, ByteBuffer.wrap(data));
         var record = new ByteArrayOutputStream();
-        ProtoFields.writeNumber(record, 1, type);
-        ProtoFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));
-        ProtoFields.writeBytes(record, 3, data);
+        ProtobufFields.writeNumber(record, 1, type);
+        ProtobufFields.writeNumber(record, 2, Integer.toUnsignedLong(checksum));
+        ProtobufFields.writeBytes(record, 3, data);
         records.writeBytes(framed(record.toByteArray()));
         return checksum;
     }
 
     /// `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`.
-    private static byte[] entry(ProtoFields fields) {
+    private static byte[] entry(ProtobufFields fields) {
         var entry = new ByteArrayOutputStream();
         for (var field = 1; field <= 3; field++) {
-            ProtoFields.writeNumber(entry, field, fields.number(field));
+            ProtobufFields.writeNumber(entry, field, fields.number(field));
         }
         var data = new byte[fields.bytes(4).remaining()];
         fields.bytes(4).duplicate().get(data);
-        ProtoFields.writeBytes(entry, 4, data);
+        ProtobufFields.writeBytes(entry, 4, data);
         return entry.toByteArray();
     }
 
@@ -84,10 +84,10 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<Prot
     private byte[] state() {
         var state = new ByteArrayOutputStream();
         // A crash may have happened between writing a new term's entries and writing its state.
-        ProtoFields.writeNumber(state, 1, Math.max(log.seenTerm(), log.term()));
-        ProtoFields.writeNumber(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
+        ProtobufFields.writeNumber(state, 1, Math.max(log.seenTerm(), log.term()));
+        ProtobufFields.writeNumber(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
         var last = rewritten.isEmpty() ? log.index() : rewritten.getLast().number(3);
-        ProtoFields.writeNumber(state, 3, Math.max(last, log.commit()));
+        ProtobufFields.writeNumber(state, 3, Math.max(last, log.commit()));
         return state.toByteArray();
     }
 

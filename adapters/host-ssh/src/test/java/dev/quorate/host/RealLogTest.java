@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.database.Bytes;
+import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.EtcdDatabase;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
@@ -118,16 +118,17 @@ final class RealLogTest {
             for (var bytes = 0; bytes < 200; bytes++) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
-            assertThat(EtcdDatabase.end(new InMemory(ByteBuffer.wrap(damaged)))).isNotNull();
+            assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(damaged))))
+                    .isNotNull();
         }
         Arrays.fill(whole, 0, 100, (byte) 0);
-        assertThat(EtcdDatabase.end(new InMemory(ByteBuffer.wrap(whole)))).isInstanceOf(EtcdDatabase.Found.class);
+        assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(whole)))).isInstanceOf(EtcdDatabase.Found.class);
         Arrays.fill(whole, 4096, 4196, (byte) 0);
-        assertThat(EtcdDatabase.end(new InMemory(ByteBuffer.wrap(whole))))
+        assertThat(EtcdDatabase.readEnd(new InMemory(ByteBuffer.wrap(whole))))
                 .isEqualTo(new EtcdDatabase.Damaged("neither of its first two pages fits its checksum"));
     }
 
-    private record InMemory(ByteBuffer file) implements Bytes {
+    private record InMemory(ByteBuffer file) implements ByteSource {
         @Override
         public long size() {
             return file.limit();

@@ -21,47 +21,48 @@ public final class BoltFile {
     private static final int LARGEST_PAGE = 64 * 1024;
     private static final int USUAL_PAGE = 4096;
 
-    private final Bytes bytes;
+    private final ByteSource bytes;
     private final int pageSize;
     private final long allocatedPages;
     private final ByteOrder order;
-    private final Bucket root;
+    private final BoltBucket root;
 
     private record Meta(int pageSize, long root, long pages, long transaction, ByteOrder order) {}
 
-    private BoltFile(Bytes bytes, Meta meta) throws IOException {
+    private BoltFile(ByteSource bytes, Meta meta) throws IOException {
         this.bytes = bytes;
         this.pageSize = meta.pageSize();
         this.allocatedPages = meta.pages();
         this.order = meta.order();
-        this.root = new Bucket(this, page(meta.root()));
+        this.root = new BoltBucket(this, readPage(meta.root()));
     }
 
-    public static BoltFile open(Bytes bytes) throws IOException {
-        var start = Window.of(bytes, 0, (int) Math.min(2 * USUAL_PAGE, bytes.size()), ByteOrder.LITTLE_ENDIAN);
-        var first = meta(start, 0);
-        var second = first.isPresent() ? meta(start, first.get().pageSize()) : searched(start);
+    public static BoltFile open(ByteSource bytes) throws IOException {
+        var start = FileWindow.of(bytes, 0, (int) Math.min(2 * USUAL_PAGE, bytes.size()), ByteOrder.LITTLE_ENDIAN);
+        var first = readMeta(start, 0);
+        var second = first.isPresent() ? readMeta(start, first.get().pageSize()) : searchSecondMeta(start);
         var newest = first.filter(one -> second.isEmpty() || second.get().transaction() <= one.transaction())
                 .or(() -> second);
         return new BoltFile(
-                bytes, newest.orElseThrow(() -> new Damage("neither of its first two pages fits its checksum")));
+                bytes,
+                newest.orElseThrow(() -> new CorruptFileException("neither of its first two pages fits its checksum")));
     }
 
-    public Optional<Bucket> bucket(String name) throws IOException {
+    public Optional<BoltBucket> findBucket(String name) throws IOException {
         var entry = root.get(name);
-        return entry.isPresent() ? Optional.of(Bucket.in(this, entry.get())) : Optional.empty();
+        return entry.isPresent() ? Optional.of(BoltBucket.fromEntry(this, entry.get())) : Optional.empty();
     }
 
     /// Empty if the bucket or the key is missing.
     Optional<BucketEntry> findEntry(String bucketName, String key) throws IOException {
-        var bucket = bucket(bucketName);
+        var bucket = findBucket(bucketName);
         return bucket.isPresent() ? bucket.get().get(key) : Optional.empty();
     }
 
-    List<Bucket> buckets() throws IOException {
-        var all = new ArrayList<Bucket>();
-        for (var entry : root.entries()) {
-            all.add(Bucket.in(this, entry));
+    List<BoltBucket> listBuckets() throws IOException {
+        var all = new ArrayList<BoltBucket>();
+        for (var entry : root.readEntries()) {
+            all.add(BoltBucket.fromEntry(this, entry));
         }
         return all;
     }
@@ -75,26 +76,26 @@ public final class BoltFile {
         return allocatedPages * pageSize;
     }
 
-    long pages() {
+    long pageCount() {
         return bytes.size() / pageSize;
     }
 
-    Page page(long id) throws IOException {
+    BoltPage readPage(long id) throws IOException {
         if (id < 2 || id > bytes.size() / pageSize) {
-            throw new Damage("it points to page " + id + ", which it does not have");
+            throw new CorruptFileException("it points to page " + id + ", which it does not have");
         }
         var start = id * pageSize;
-        var window = Window.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start), order);
-        if (window.at(start, Page.HEADER).getLong(0) != id) {
-            throw new Damage("page " + id + " says that it is another one");
+        var window = FileWindow.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start), order);
+        if (window.slice(start, BoltPage.HEADER).getLong(0) != id) {
+            throw new CorruptFileException("page " + id + " says that it is another one");
         }
-        return Page.at(window, start);
+        return BoltPage.read(window, start);
     }
 
     /// Tries each page size to find the second page: with a damaged first page, the size is unknown.
-    private static Optional<Meta> searched(Window start) throws IOException {
+    private static Optional<Meta> searchSecondMeta(FileWindow start) throws IOException {
         for (var size = SMALLEST_PAGE; size <= LARGEST_PAGE; size *= 2) {
-            var found = meta(start, size);
+            var found = readMeta(start, size);
             if (found.isPresent() && found.get().pageSize() == size) {
                 return found;
             }
@@ -102,12 +103,12 @@ public final class BoltFile {
         return Optional.empty();
     }
 
-    private static Optional<Meta> meta(Window start, long at) throws IOException {
-        if (at + Page.HEADER + META > start.file().size()) {
+    private static Optional<Meta> readMeta(FileWindow start, long at) throws IOException {
+        if (at + BoltPage.HEADER + META > start.file().size()) {
             return Optional.empty();
         }
-        var meta = start.at(at + Page.HEADER, META);
-        meta.order(order(meta, 0));
+        var meta = start.slice(at + BoltPage.HEADER, META);
+        meta.order(detectByteOrder(meta, 0));
         return meta.getInt(0) == MAGIC
                         && meta.getInt(4) == VERSION
                         && checksum(meta) == meta.getLong(CHECKED)
@@ -118,7 +119,7 @@ public final class BoltFile {
     }
 
     /// The magic number at `at` tells the byte order of the machine that wrote it. s390x is big-endian.
-    static ByteOrder order(ByteBuffer page, int at) {
+    static ByteOrder detectByteOrder(ByteBuffer page, int at) {
         return page.duplicate().order(ByteOrder.BIG_ENDIAN).getInt(at) == MAGIC
                 ? ByteOrder.BIG_ENDIAN
                 : ByteOrder.LITTLE_ENDIAN;

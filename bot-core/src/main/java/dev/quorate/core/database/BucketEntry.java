@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 /// A key of a bucket and the position of its value. The value may be long, so it is read on demand.
 public final class BucketEntry {
     private final byte[] key;
-    private final Window window;
+    private final FileWindow window;
     private final long start;
     private final long length;
 
-    BucketEntry(byte[] key, Window window, long start, long length) {
+    BucketEntry(byte[] key, FileWindow window, long start, long length) {
         this.key = key;
         this.window = window;
         this.start = start;
@@ -22,18 +22,18 @@ public final class BucketEntry {
     }
 
     /// The value's beginning, or all of it.
-    public ByteBuffer value(int atMost) throws IOException {
-        return window.at(start, (int) Math.min(atMost, length));
+    public ByteBuffer readValue(int atMost) throws IOException {
+        return window.slice(start, (int) Math.min(atMost, length));
     }
 
     /// Up to `atMost` bytes of the value, from `offset` on.
-    ByteBuffer value(long offset, int atMost) throws IOException {
-        return window.at(start + Math.min(offset, length), Math.clamp(length - offset, 0, atMost));
+    ByteBuffer readValue(long offset, int atMost) throws IOException {
+        return window.slice(start + Math.min(offset, length), Math.clamp(length - offset, 0, atMost));
     }
 
     /// The bytes that it takes in its page.
-    long bytes() {
-        return Page.ELEMENT + key.length + length;
+    long storedBytes() {
+        return BoltPage.ELEMENT + key.length + length;
     }
 
     /// Where the value begins in the file.
@@ -41,12 +41,12 @@ public final class BucketEntry {
         return start;
     }
 
-    long end() {
+    long endOffset() {
         return start + length;
     }
 
     /// Returns the page stored inline in a small bucket's value, after the bucket's header.
-    Page inline(int offset) throws IOException {
-        return Page.at(window, start + offset);
+    BoltPage readInlinePage(int offset) throws IOException {
+        return BoltPage.read(window, start + offset);
     }
 }

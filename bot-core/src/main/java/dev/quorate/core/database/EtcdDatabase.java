@@ -45,96 +45,98 @@ public final class EtcdDatabase {
 
     private EtcdDatabase() {}
 
-    public sealed interface Reading {}
+    public sealed interface Result {}
 
-    public record Found(DatabaseEnd end) implements Reading {}
+    public record Found(DatabaseEnd end) implements Result {}
 
     /// `why` is a clause about the file.
-    public record Damaged(String why) implements Reading {}
+    public record Damaged(String why) implements Result {}
 
     /// Reads how far the database goes. Throws if the bytes cannot be read.
-    public static Reading end(Bytes file) throws IOException {
+    public static Result readEnd(ByteSource file) throws IOException {
         try {
             var bolt = BoltFile.open(file);
-            var keys = bolt.bucket("key").orElseThrow(() -> new Damage("it has no keys of etcd"));
-            var meta = bolt.bucket("meta").orElseThrow(() -> new Damage("it has no numbers of etcd"));
-            var last = keys.last();
-            var newest = last.isPresent() ? first(last.get().key()) : 1;
+            var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
+            var meta = bolt.findBucket("meta").orElseThrow(() -> new CorruptFileException("it has no numbers of etcd"));
+            var last = keys.findLast();
+            var newest = last.isPresent() ? readLong(last.get().key()) : 1;
             // If the newest change was a deletion, it may be compacted away. etcd then counts from the compaction.
-            var compacted = Math.max(number(meta, "finishedCompactRev"), number(meta, "scheduledCompactRev"));
+            var compacted = Math.max(readNumber(meta, "finishedCompactRev"), readNumber(meta, "scheduledCompactRev"));
             var end = new DatabaseEnd(
                             Math.max(newest, compacted),
-                            number(meta, "consistent_index"),
-                            last.isPresent() ? change(last.get(), newest, recent(keys)) : Optional.empty())
-                    .withMembers(membersIfIntact(bolt))
-                    .alarmed(alarms(bolt))
+                            readNumber(meta, "consistent_index"),
+                            last.isPresent() ? toChange(last.get(), newest, readRecentKeys(keys)) : Optional.empty())
+                    .withMembers(tryReadMembers(bolt))
+                    .alarmed(readAlarms(bolt))
                     .withSize(bolt.allocatedBytes())
-                    .withClusterVersion(versionIfIntact(bolt));
-            return new Found(StoredMembership.correctRoles(confState(meta), end));
-        } catch (Damage e) {
+                    .withClusterVersion(tryReadVersion(bolt));
+            return new Found(StoredMembership.correctRoles(readConfState(meta), end));
+        } catch (CorruptFileException e) {
             return new Damaged(String.valueOf(e.getMessage()));
         }
     }
 
     /// Returns the version that the members had agreed on. Its patch number is always 0.
-    static Optional<Version> version(BoltFile bolt) throws IOException {
+    static Optional<Version> readVersion(BoltFile bolt) throws IOException {
         var entry = bolt.findEntry("cluster", "clusterVersion");
         return entry.isEmpty()
                 ? Optional.empty()
                 : Version.parse(StandardCharsets.US_ASCII
-                        .decode(entry.get().value(LONGEST_VERSION))
+                        .decode(entry.get().readValue(LONGEST_VERSION))
                         .toString());
     }
 
-    private static Optional<Version> versionIfIntact(BoltFile bolt) throws IOException {
+    private static Optional<Version> tryReadVersion(BoltFile bolt) throws IOException {
         try {
-            return version(bolt);
-        } catch (Damage _) {
+            return readVersion(bolt);
+        } catch (CorruptFileException _) {
             return Optional.empty();
         }
     }
 
     /// Reads the bucket `alarm`, whose keys are `AlarmMember{memberID=1, alarm=2}`. Returns none if it is damaged.
-    private static List<Alarm> alarms(BoltFile bolt) throws IOException {
+    private static List<Alarm> readAlarms(BoltFile bolt) throws IOException {
         try {
-            var stored = bolt.bucket("alarm");
+            var stored = bolt.findBucket("alarm");
             return stored.isEmpty()
                     ? List.of()
-                    : stored.get().entries().stream()
-                            .map(entry -> ProtoFields.of(entry.key()))
-                            .map(alarm -> new Alarm(new MemberId(alarm.number(1)), kind(alarm.number(2))))
+                    : stored.get().readEntries().stream()
+                            .map(entry -> ProtobufFields.of(entry.key()))
+                            .map(alarm -> new Alarm(new MemberId(alarm.number(1)), toAlarmKind(alarm.number(2))))
                             .toList();
-        } catch (Damage _) {
+        } catch (CorruptFileException _) {
             return List.of();
         }
     }
 
-    private static Alarm.Kind kind(long number) {
+    private static Alarm.Kind toAlarmKind(long number) {
         return number == 1 ? Alarm.Kind.NOSPACE : number == 2 ? Alarm.Kind.CORRUPT : Alarm.Kind.UNKNOWN;
     }
 
-    private static List<StoredMembers.One> membersIfIntact(BoltFile bolt) throws IOException {
+    private static List<StoredMembers.One> tryReadMembers(BoltFile bolt) throws IOException {
         try {
-            return members(bolt) instanceof StoredMembers.Listed(var listed) ? listed : List.of();
-        } catch (Damage _) {
+            return readMembers(bolt) instanceof StoredMembers.Listed(var listed) ? listed : List.of();
+        } catch (CorruptFileException _) {
             return List.of();
         }
     }
 
     /// Reads the bucket `members`: keys are hex ids, values are JSON from Go. Throws for a damaged file as for an
     /// unreadable one.
-    static StoredMembers members(Bytes file) throws IOException {
-        return members(BoltFile.open(file));
+    static StoredMembers readMembers(ByteSource file) throws IOException {
+        return readMembers(BoltFile.open(file));
     }
 
-    private static StoredMembers members(BoltFile bolt) throws IOException {
-        var stored = bolt.bucket("members").orElseThrow(() -> new Damage("it has no members of etcd"));
+    private static StoredMembers readMembers(BoltFile bolt) throws IOException {
+        var stored =
+                bolt.findBucket("members").orElseThrow(() -> new CorruptFileException("it has no members of etcd"));
         var members = new ArrayList<StoredMembers.One>();
-        for (var entry : stored.entries()) {
+        for (var entry : stored.readEntries()) {
             var id = MemberId.parse(
                             StandardCharsets.US_ASCII.decode(entry.key()).toString())
-                    .orElseThrow(() -> new Damage("a member in it has no id"));
-            var json = StandardCharsets.UTF_8.decode(entry.value(MOST_VALUE)).toString();
+                    .orElseThrow(() -> new CorruptFileException("a member in it has no id"));
+            var json =
+                    StandardCharsets.UTF_8.decode(entry.readValue(MOST_VALUE)).toString();
             members.add(parseMember(id, json));
         }
         return new StoredMembers.Listed(members);
@@ -142,21 +144,21 @@ public final class EtcdDatabase {
 
     /// Parses a member's JSON, which has the same form in the database, the log and a Raft snapshot.
     public static StoredMembers.One parseMember(MemberId id, String json) {
-        return new StoredMembers.One(id, json.contains(LEARNER), peerUrl(json));
+        return new StoredMembers.One(id, json.contains(LEARNER), parsePeerUrl(json));
     }
 
     /// Reads `{"voters":[1,2],"learners":[3]}`. A database of etcd 3.4 has none.
-    private static StoredMembership.ConfState confState(Bucket meta) throws IOException {
+    private static StoredMembership.ConfState readConfState(BoltBucket meta) throws IOException {
         var entry = meta.get("confState");
         var json = entry.isEmpty()
                 ? ""
                 : StandardCharsets.US_ASCII
-                        .decode(entry.get().value(MOST_VALUE))
+                        .decode(entry.get().readValue(MOST_VALUE))
                         .toString();
-        return new StoredMembership.ConfState(ids("voters", json), ids("learners", json));
+        return new StoredMembership.ConfState(parseIds("voters", json), parseIds("learners", json));
     }
 
-    private static Set<MemberId> ids(String field, String json) {
+    private static Set<MemberId> parseIds(String field, String json) {
         return Pattern.compile("\"" + field + "\":\\[([\\d,]*)]")
                 .matcher(json)
                 .results()
@@ -166,45 +168,45 @@ public final class EtcdDatabase {
                 .collect(Collectors.toSet());
     }
 
-    private static String peerUrl(String json) {
+    private static String parsePeerUrl(String json) {
         var start = json.indexOf(PEER_URL) + PEER_URL.length();
         var end = json.indexOf('"', start);
         return start < PEER_URL.length() || end < 0 ? "" : json.substring(start, end);
     }
 
-    static long number(Bucket bucket, String name) throws IOException {
+    static long readNumber(BoltBucket bucket, String name) throws IOException {
         var entry = bucket.get(name);
-        return entry.isPresent() ? first(entry.get().value(Long.BYTES)) : 0;
+        return entry.isPresent() ? readLong(entry.get().readValue(Long.BYTES)) : 0;
     }
 
     /// etcd's own numbers are big-endian on every machine.
-    static long first(ByteBuffer bytes) throws IOException {
+    static long readLong(ByteBuffer bytes) throws IOException {
         if (bytes.remaining() < Long.BYTES) {
-            throw new Damage("a number in it is too short");
+            throw new CorruptFileException("a number in it is too short");
         }
         return bytes.duplicate().order(ByteOrder.BIG_ENDIAN).getLong();
     }
 
-    private static Optional<StoredChange> change(BucketEntry entry, long revision, SortedMap<Long, Set<String>> recent)
-            throws IOException {
-        var fields = ProtoFields.of(entry.value(MOST_VALUE));
-        return key(fields).map(key -> new StoredChange(key, revision, fields.number(2), recent));
+    private static Optional<StoredChange> toChange(
+            BucketEntry entry, long revision, SortedMap<Long, Set<String>> recent) throws IOException {
+        var fields = ProtobufFields.of(entry.readValue(MOST_VALUE));
+        return keyAsHex(fields).map(key -> new StoredChange(key, revision, fields.number(2), recent));
     }
 
-    private static Optional<String> key(ProtoFields change) {
+    private static Optional<String> keyAsHex(ProtobufFields change) {
         var key = new byte[change.bytes(1).remaining()];
         change.bytes(1).get(key);
         return Optional.of(HexFormat.of().formatHex(key)).filter(hex -> !hex.isEmpty());
     }
 
     /// Returns the keys of the last revisions. Each revision in it is complete, and none lacks between them.
-    private static SortedMap<Long, Set<String>> recent(Bucket keys) throws IOException {
+    private static SortedMap<Long, Set<String>> readRecentKeys(BoltBucket keys) throws IOException {
         var recent = new TreeMap<Long, Set<String>>();
-        var entries = keys.last(RECENT);
+        var entries = keys.readLast(RECENT);
         var incomplete = 0L;
         for (var entry : entries) {
-            var revision = first(entry.key());
-            var key = key(ProtoFields.of(entry.value(MOST_VALUE)));
+            var revision = readLong(entry.key());
+            var key = keyAsHex(ProtobufFields.of(entry.readValue(MOST_VALUE)));
             key.ifPresent(hex ->
                     recent.computeIfAbsent(revision, _ -> new HashSet<>()).add(hex));
             // A transaction may have more changes before the first one that was read.

@@ -23,7 +23,7 @@ public sealed interface StoredAuth {
     }
 
     /// Throws for a damaged file as for an unreadable one.
-    static StoredAuth read(Bytes file, String user) throws IOException {
+    static StoredAuth read(ByteSource file, String user) throws IOException {
         var bolt = BoltFile.open(file);
         if (value(bolt, "auth", "authEnabled")
                 .filter(flag -> flag.hasRemaining() && flag.get() == 1)
@@ -32,19 +32,19 @@ public sealed interface StoredAuth {
         }
         return value(bolt, "authUsers", user)
                 .<StoredAuth>map(stored -> new User(
-                        text(ProtoFields.of(stored).bytes(2)),
-                        ProtoFields.repeated(stored, 3).stream()
-                                .map(StoredAuth::text)
+                        decodeUtf8(ProtobufFields.of(stored).bytes(2)),
+                        ProtobufFields.readRepeated(stored, 3).stream()
+                                .map(StoredAuth::decodeUtf8)
                                 .anyMatch("root"::equals)))
                 .orElseGet(NoSuchUser::new);
     }
 
     private static Optional<ByteBuffer> value(BoltFile bolt, String bucketName, String key) throws IOException {
         var entry = bolt.findEntry(bucketName, key);
-        return entry.isPresent() ? Optional.of(entry.get().value(User.MOST_BYTES)) : Optional.empty();
+        return entry.isPresent() ? Optional.of(entry.get().readValue(User.MOST_BYTES)) : Optional.empty();
     }
 
-    private static String text(ByteBuffer bytes) {
+    private static String decodeUtf8(ByteBuffer bytes) {
         return StandardCharsets.UTF_8.decode(bytes).toString();
     }
 }

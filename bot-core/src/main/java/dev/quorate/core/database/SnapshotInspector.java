@@ -9,64 +9,64 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Reads what a restore test needs from a snapshot.
-public final class WholeDatabase {
+public final class SnapshotInspector {
     /// Those that etcd reads at every start.
     private static final List<String> BUCKETS =
             List.of("key", "meta", "lease", "alarm", "cluster", "members", "auth", "authUsers", "authRoles");
 
-    private WholeDatabase() {}
+    private SnapshotInspector() {}
 
     /// Walks every page that holds data, in constant memory. Returns what is wrong, as a clause.
-    public static Optional<String> damage(Bytes file) throws IOException {
-        if (EtcdDatabase.end(file) instanceof EtcdDatabase.Damaged(var why)) {
+    public static Optional<String> findDamage(ByteSource file) throws IOException {
+        if (EtcdDatabase.readEnd(file) instanceof EtcdDatabase.Damaged(var why)) {
             return Optional.of(why);
         }
         try {
             var bolt = BoltFile.open(file);
             for (var name : BUCKETS) {
-                var bucket = bolt.bucket(name);
+                var bucket = bolt.findBucket(name);
                 if (bucket.isPresent()) {
-                    bucket.get().backward(new InOrder(file.size()));
+                    bucket.get().walkBackward(new KeyOrderCheck(file.size()));
                 }
             }
             return Optional.empty();
-        } catch (Damage e) {
+        } catch (CorruptFileException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
     /// Demands that the keys descend, and that all values lie within the file.
-    private static final class InOrder implements Bucket.Visitor {
+    private static final class KeyOrderCheck implements BoltBucket.Visitor {
         private final long size;
         private byte[] later = new byte[0];
 
-        InOrder(long size) {
+        KeyOrderCheck(long size) {
             this.size = size;
         }
 
         @Override
-        public void visit(BucketEntry entry) throws Damage {
+        public void visit(BucketEntry entry) throws CorruptFileException {
             var key = new byte[entry.key().remaining()];
             entry.key().get(key);
             if (key.length == 0 || (later.length > 0 && Arrays.compareUnsigned(key, later) >= 0)) {
-                throw new Damage("its keys are out of order at byte " + entry.offset());
+                throw new CorruptFileException("its keys are out of order at byte " + entry.offset());
             }
-            if (entry.end() > size) {
-                throw new Damage("the value at byte " + entry.offset() + " ends beyond the file");
+            if (entry.endOffset() > size) {
+                throw new CorruptFileException("the value at byte " + entry.offset() + " ends beyond the file");
             }
             later = key;
         }
     }
 
     /// Returns the version that the members had agreed on. Its patch number is always 0.
-    public static Optional<Version> version(Bytes file) throws IOException {
-        return EtcdDatabase.version(BoltFile.open(file));
+    public static Optional<Version> readVersion(ByteSource file) throws IOException {
+        return EtcdDatabase.readVersion(BoltFile.open(file));
     }
 
     /// Returns the offset of the byte that is 1 while etcd demands a login, if it is 1.
-    public static OptionalLong loginSwitch(Bytes file) throws IOException {
+    public static OptionalLong findAuthFlagOffset(ByteSource file) throws IOException {
         var entry = BoltFile.open(file).findEntry("auth", "authEnabled");
-        return entry.isPresent() && entry.get().value(2).equals(ByteBuffer.wrap(new byte[] {1}))
+        return entry.isPresent() && entry.get().readValue(2).equals(ByteBuffer.wrap(new byte[] {1}))
                 ? OptionalLong.of(entry.get().offset())
                 : OptionalLong.empty();
     }

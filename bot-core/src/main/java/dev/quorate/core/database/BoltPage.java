@@ -9,57 +9,58 @@ import java.util.Arrays;
 /// The header is `id u64, flags u16, count u16, overflow u32`. The elements follow: in a branch `position u32, key
 /// size u32, page u64`, in a leaf `flags u32, position u32, key size u32, value size u32`. A position is relative to
 /// its element (bbolt's page.go).
-record Page(Window window, long start, boolean leaf, int count) {
+record BoltPage(FileWindow window, long start, boolean leaf, int count) {
     static final int HEADER = 16;
     static final int ELEMENT = 16;
     private static final int BRANCH = 1;
     private static final int LEAF = 2;
 
-    static Page at(Window window, long start) throws IOException {
-        var header = window.at(start, HEADER);
+    static BoltPage read(FileWindow window, long start) throws IOException {
+        var header = window.slice(start, HEADER);
         var flags = header.getShort(8);
         if (flags != BRANCH && flags != LEAF) {
-            throw new Damage("the page at byte " + start + " belongs to no tree");
+            throw new CorruptFileException("the page at byte " + start + " belongs to no tree");
         }
-        return new Page(window, start, flags == LEAF, Short.toUnsignedInt(header.getShort(10)));
+        return new BoltPage(window, start, flags == LEAF, Short.toUnsignedInt(header.getShort(10)));
     }
 
-    byte[] key(int number) throws IOException {
-        var element = window.at(element(number), ELEMENT);
-        var stored = window.at(
-                element(number) + Integer.toUnsignedLong(element.getInt(leaf ? 4 : 0)), element.getInt(leaf ? 8 : 4));
+    byte[] readKey(int number) throws IOException {
+        var element = window.slice(elementOffset(number), ELEMENT);
+        var stored = window.slice(
+                elementOffset(number) + Integer.toUnsignedLong(element.getInt(leaf ? 4 : 0)),
+                element.getInt(leaf ? 8 : 4));
         var key = new byte[stored.remaining()];
         stored.get(key);
         return key;
     }
 
     /// The page below this element of a branch.
-    long below(int number) throws IOException {
-        return window.at(element(number), ELEMENT).getLong(8);
+    long childPageId(int number) throws IOException {
+        return window.slice(elementOffset(number), ELEMENT).getLong(8);
     }
 
-    BucketEntry entry(int number) throws IOException {
-        var element = window.at(element(number), ELEMENT);
-        var key = key(number);
-        var value = element(number) + Integer.toUnsignedLong(element.getInt(4)) + key.length;
+    BucketEntry readEntry(int number) throws IOException {
+        var element = window.slice(elementOffset(number), ELEMENT);
+        var key = readKey(number);
+        var value = elementOffset(number) + Integer.toUnsignedLong(element.getInt(4)) + key.length;
         return new BucketEntry(key, window, value, Integer.toUnsignedLong(element.getInt(12)));
     }
 
     /// Returns the last element whose key is not greater than this one, or the first if all are greater.
-    int upTo(byte[] key) throws IOException {
+    int findFloorIndex(byte[] key) throws IOException {
         var number = count - 1;
-        while (number > 0 && Arrays.compareUnsigned(key(number), key) > 0) {
+        while (number > 0 && Arrays.compareUnsigned(readKey(number), key) > 0) {
             number--;
         }
         return number;
     }
 
     /// How many pages it takes: a long value continues on the following ones.
-    long pages() throws IOException {
-        return 1 + Integer.toUnsignedLong(window.at(start, HEADER).getInt(12));
+    long countPages() throws IOException {
+        return 1 + Integer.toUnsignedLong(window.slice(start, HEADER).getInt(12));
     }
 
-    private long element(int number) {
+    private long elementOffset(int number) {
         return start + HEADER + (long) number * ELEMENT;
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// The changes are read from the newest to the oldest, so the first one of a key is its live value, and all others are
 /// history. Only keys that may have an older change are remembered, by a hash. If even these are too many, the keys
 /// are split by their hash, and the file is read once for each share.
-public final class KeyUsage {
+public final class KeyUsageScanner {
     /// 8 MiB, for 786,000 keys.
     private static final int MOST_SLOTS = 1 << 20;
 
@@ -36,127 +36,130 @@ public final class KeyUsage {
     private final int shares;
     private final int share;
     private final Sums sums;
-    private final List<HashSet64> sets;
+    private final List<LongHashSet> sets;
 
-    private record Sums(Prefixes prefixes, PermanentKeys permanent) {}
+    private record Sums(PrefixTotals prefixes, PermanentKeyCounter permanent) {}
 
-    private record Result(Usage usage, PermanentKeys permanent) {}
+    private record Result(Usage usage, PermanentKeyCounter permanent) {}
 
-    private KeyUsage(long compacted, int shares, int share, Sums sums, int mostSlots) {
+    private KeyUsageScanner(long compacted, int shares, int share, Sums sums, int mostSlots) {
         this.compacted = compacted;
         this.shares = shares;
         this.share = share;
         this.sums = sums;
-        sets = Stream.generate(() -> new HashSet64(Math.min(mostSlots, SLOTS_IN_A_SET)))
+        sets = Stream.generate(() -> new LongHashSet(Math.min(mostSlots, SLOTS_IN_A_SET)))
                 .limit(Math.ceilDiv(mostSlots, SLOTS_IN_A_SET))
                 .toList();
     }
 
     /// Throws if the bytes cannot be read.
-    public static Usage of(Bytes file) throws IOException {
-        return of(file, MOST_SLOTS);
+    public static Usage measure(ByteSource file) throws IOException {
+        return measure(file, MOST_SLOTS);
     }
 
-    static Usage of(Bytes file, int mostSlots) throws IOException {
-        return read(file, mostSlots).usage();
+    static Usage measure(ByteSource file, int mostSlots) throws IOException {
+        return scan(file, mostSlots).usage();
     }
 
     /// Counts the keys of a snapshot of this revision. Empty if its database is damaged or has too many.
-    public static Optional<KeyCount> count(Bytes file, long revision) throws IOException {
-        var result = read(file, MOST_SLOTS);
+    public static Optional<KeyCount> countKeys(ByteSource file, long revision) throws IOException {
+        var result = scan(file, MOST_SLOTS);
         return result.usage() instanceof Usage.Read read
                 ? Optional.of(new KeyCount(
                         revision,
                         read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum(),
-                        OptionalLong.of(result.permanent().unleased()),
+                        OptionalLong.of(result.permanent().unleasedCount()),
                         OptionalLong.of(result.permanent().count())))
                 : Optional.empty();
     }
 
-    private static Result read(Bytes file, int mostSlots) throws IOException {
+    private static Result scan(ByteSource file, int mostSlots) throws IOException {
         try {
             var bolt = BoltFile.open(file);
-            var keys = bolt.bucket("key").orElseThrow(() -> new Damage("it has no keys of etcd"));
-            var meta = bolt.bucket("meta").orElseThrow(() -> new Damage("it has no numbers of etcd"));
+            var keys = bolt.findBucket("key").orElseThrow(() -> new CorruptFileException("it has no keys of etcd"));
+            var meta = bolt.findBucket("meta").orElseThrow(() -> new CorruptFileException("it has no numbers of etcd"));
             // The two meta pages and the list of buckets.
             var used = 3L;
-            for (var bucket : bolt.buckets()) {
-                used += bucket.pages();
+            for (var bucket : bolt.listBuckets()) {
+                used += bucket.countPages();
             }
-            var free = Math.max(0, bolt.pages() - used) * bolt.pageSize();
+            var free = Math.max(0, bolt.pageCount() - used) * bolt.pageSize();
             for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
-                var sums = inShares(keys, EtcdDatabase.number(meta, "finishedCompactRev"), shares, mostSlots);
+                var sums = scanInShares(keys, EtcdDatabase.readNumber(meta, "finishedCompactRev"), shares, mostSlots);
                 if (sums.isPresent()) {
                     return new Result(
                             new Usage.Read(
-                                    bolt.pages() * bolt.pageSize(),
+                                    bolt.pageCount() * bolt.pageSize(),
                                     free,
-                                    sums.get().prefixes().all()),
+                                    sums.get().prefixes().toList()),
                             sums.get().permanent());
                 }
             }
-            return new Result(new Usage.Unread("it has too many keys"), new PermanentKeys());
-        } catch (Damage e) {
-            return new Result(new Usage.Unread("its database is damaged: " + e.getMessage()), new PermanentKeys());
+            return new Result(new Usage.Unread("it has too many keys"), new PermanentKeyCounter());
+        } catch (CorruptFileException e) {
+            return new Result(
+                    new Usage.Unread("its database is damaged: " + e.getMessage()), new PermanentKeyCounter());
         }
     }
 
     /// Empty if a share has too many keys.
-    private static Optional<Sums> inShares(Bucket keys, long compacted, int shares, int mostSlots) throws IOException {
-        var sums = new Sums(new Prefixes(), new PermanentKeys());
+    private static Optional<Sums> scanInShares(BoltBucket keys, long compacted, int shares, int mostSlots)
+            throws IOException {
+        var sums = new Sums(new PrefixTotals(), new PermanentKeyCounter());
         try {
             for (var share = 0; share < shares; share++) {
-                keys.backward(new KeyUsage(compacted, shares, share, sums, mostSlots)::add);
+                keys.walkBackward(new KeyUsageScanner(compacted, shares, share, sums, mostSlots)::addChange);
             }
             return Optional.of(sums);
-        } catch (HashSet64.Full _) {
+        } catch (LongHashSet.FullException _) {
             return Optional.empty();
         }
     }
 
     /// The value is `KeyValue{key=1, create_revision=2, ...}`, and Go writes the fields in that order.
-    private void add(BucketEntry entry) throws IOException {
-        var start = entry.value(0, START);
-        var length = keyLength(start);
-        var hash = hash(entry, start, length);
+    private void addChange(BucketEntry entry) throws IOException {
+        var start = entry.readValue(0, START);
+        var length = readKeyLength(start);
+        var hash = hashKey(entry, start, length);
         if (Long.remainderUnsigned(hash >>> 32, shares) != share) {
             return;
         }
-        var revision = EtcdDatabase.first(entry.key());
+        var revision = EtcdDatabase.readLong(entry.key());
         var after = start.position() + length;
-        var created = ProtoFields.of(entry.value(after, 1 + Long.BYTES + 2)).number(2);
+        var created =
+                ProtobufFields.of(entry.readValue(after, 1 + Long.BYTES + 2)).number(2);
         // Before a key's creation comes at most its deletion, which is never live and is remembered itself.
         var isOldest = created == revision || revision <= compacted;
         var seen = sets.get(((int) hash >>> 16) % sets.size());
-        var isNewest = isOldest ? !seen.has(hash) : seen.add(hash);
+        var isNewest = isOldest ? !seen.contains(hash) : seen.add(hash);
         var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
         var key = start.slice(start.position(), (int) Math.min(length, start.remaining()));
-        sums.prefixes().add(key.duplicate(), entry.bytes(), isLive);
+        sums.prefixes().add(key.duplicate(), entry.storedBytes(), isLive);
         if (isLive) {
             sums.permanent().add(key, entry, after);
         }
     }
 
     /// Leaves the position at the key's first byte.
-    private static long keyLength(ByteBuffer start) throws Damage {
+    private static long readKeyLength(ByteBuffer start) throws CorruptFileException {
         try {
-            var length = start.get() == 0x0a ? ProtoFields.varint(start) : -1;
+            var length = start.get() == 0x0a ? ProtobufFields.readVarint(start) : -1;
             if (length >= 0 && length <= Integer.MAX_VALUE) {
                 return length;
             }
         } catch (BufferUnderflowException | IllegalArgumentException _) {
             // The value ends before its key begins.
         }
-        throw new Damage("a change in it has no key");
+        throw new CorruptFileException("a change in it has no key");
     }
 
     /// FNV-1a over the whole key, however long, and a last round that spreads its bits.
-    private static long hash(BucketEntry entry, ByteBuffer start, long length) throws IOException {
+    private static long hashKey(BucketEntry entry, ByteBuffer start, long length) throws IOException {
         var hash = 0xcbf29ce484222325L;
         for (var done = 0L; done < length; ) {
-            var piece = entry.value(start.position() + done, (int) Math.min(PIECE, length - done));
+            var piece = entry.readValue(start.position() + done, (int) Math.min(PIECE, length - done));
             if (!piece.hasRemaining()) {
-                throw new Damage("a key in it is longer than its change");
+                throw new CorruptFileException("a key in it is longer than its change");
             }
             done += piece.remaining();
             while (piece.hasRemaining()) {

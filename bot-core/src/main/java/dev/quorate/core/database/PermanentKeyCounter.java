@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// Counts the keys that go neither with a lease nor with a Kubernetes namespace.
-final class PermanentKeys {
+final class PermanentKeyCounter {
     private static final int VALUE = 5;
     private static final int LEASE = 6;
 
@@ -28,7 +28,7 @@ final class PermanentKeys {
         }
     }
 
-    long unleased() {
+    long unleasedCount() {
         return unleased;
     }
 
@@ -38,18 +38,18 @@ final class PermanentKeys {
 
     /// The lease is the only field after the value. Each of the two is left out if it is empty.
     private static boolean hasLease(BucketEntry entry, long afterKey) throws IOException {
-        var fields = entry.value(afterKey, NUMBERS).slice();
+        var fields = entry.readValue(afterKey, NUMBERS).slice();
         try {
             while (fields.hasRemaining()) {
-                var field = ProtoFields.varint(fields) >>> 3;
-                var number = ProtoFields.varint(fields);
+                var field = ProtobufFields.readVarint(fields) >>> 3;
+                var number = ProtobufFields.readVarint(fields);
                 if (field >= VALUE) {
-                    return field == LEASE || entry.offset() + afterKey + fields.position() + number < entry.end();
+                    return field == LEASE || entry.offset() + afterKey + fields.position() + number < entry.endOffset();
                 }
             }
             return false;
         } catch (BufferUnderflowException | IllegalArgumentException _) {
-            throw new Damage("a change in it is cut off");
+            throw new CorruptFileException("a change in it is cut off");
         }
     }
 }

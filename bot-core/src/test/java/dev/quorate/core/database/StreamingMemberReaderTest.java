@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// On a snapshot of etcd 3.5.16. One member founded the cluster; two joined as learners and were promoted with
 /// `etcdctl member promote`, so that `etcdctl member list` had three voters; then `etcdctl snapshot save` of the
 /// first.
-final class PassingDatabaseTest {
+final class StreamingMemberReaderTest {
     private static final StoredMembers THREE = new StoredMembers.Listed(List.of(
             new StoredMembers.One(id("1f6d785e33262f79"), true, "http://127.0.0.1:2328"),
             new StoredMembers.One(id("25932b2ba539ab64"), true, "http://127.0.0.1:2338"),
@@ -29,7 +29,7 @@ final class PassingDatabaseTest {
     }
 
     private static byte[] snapshot() {
-        try (var in = PassingDatabaseTest.class.getResourceAsStream("/etcd/promoted-on-3.5.16.db")) {
+        try (var in = StreamingMemberReaderTest.class.getResourceAsStream("/etcd/promoted-on-3.5.16.db")) {
             return Objects.requireNonNull(in).readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -37,9 +37,9 @@ final class PassingDatabaseTest {
     }
 
     private static StoredMembers passing(byte[] bytes, int piece) throws IOException {
-        var database = new PassingDatabase();
+        var database = new StreamingMemberReader();
         for (var at = 0; at < bytes.length; at += piece) {
-            if (database.take(bytes, at, Math.min(piece, bytes.length - at))) {
+            if (database.consume(bytes, at, Math.min(piece, bytes.length - at))) {
                 break;
             }
         }
@@ -59,8 +59,8 @@ final class PassingDatabaseTest {
         assertThat(end(turned)).isInstanceOf(EtcdDatabase.Found.class).isEqualTo(end(snapshot()));
     }
 
-    private static EtcdDatabase.Reading end(byte[] file) throws IOException {
-        return EtcdDatabase.end(new Bytes() {
+    private static EtcdDatabase.Result end(byte[] file) throws IOException {
+        return EtcdDatabase.readEnd(new ByteSource() {
             @Override
             public long size() {
                 return file.length;
@@ -82,7 +82,7 @@ final class PassingDatabaseTest {
     @Test
     void what_is_no_database_is_damage() {
         assertThatThrownBy(() -> passing(new byte[8192], 4096))
-                .isInstanceOf(Damage.class)
+                .isInstanceOf(CorruptFileException.class)
                 .hasMessage("its first page says that pages have 0 bytes");
     }
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// On a snapshot of etcd 3.6.17, in which every value has 100 bytes. `/app/old/1` was written three times, and all was
 /// compacted. Then `/app/twice/1` to `40` were written twice, `/app/gone/1` was written and deleted, and `/app/back/1`
 /// was written, deleted and written again.
-final class KeyUsageTest {
-    private record InMemory(ByteBuffer file) implements Bytes {
+final class KeyUsageScannerTest {
+    private record InMemory(ByteBuffer file) implements ByteSource {
         InMemory(byte[] file) {
             this(ByteBuffer.wrap(file));
         }
@@ -36,14 +36,14 @@ final class KeyUsageTest {
     }
 
     private static byte[] snapshot() throws IOException {
-        try (var in = KeyUsageTest.class.getResourceAsStream("/etcd/history-on-3.6.17.db")) {
+        try (var in = KeyUsageScannerTest.class.getResourceAsStream("/etcd/history-on-3.6.17.db")) {
             return Objects.requireNonNull(in).readAllBytes();
         }
     }
 
     @Test
     void only_the_newest_change_of_a_key_that_exists_is_live() throws IOException {
-        var usage = (Usage.Read) KeyUsage.of(new InMemory(snapshot()));
+        var usage = (Usage.Read) KeyUsageScanner.measure(new InMemory(snapshot()));
         // A change takes some 160 bytes, and a deletion 50.
         assertThat(usage.prefixes())
                 .extracting(
@@ -61,7 +61,7 @@ final class KeyUsageTest {
     @Test
     void more_keys_than_fit_into_memory_are_counted_in_shares_with_the_same_result() throws IOException {
         var file = new InMemory(snapshot());
-        assertThat(KeyUsage.of(file, 16)).isEqualTo(KeyUsage.of(file));
+        assertThat(KeyUsageScanner.measure(file, 16)).isEqualTo(KeyUsageScanner.measure(file));
     }
 
     @Test
@@ -73,15 +73,15 @@ final class KeyUsageTest {
             for (var count = 0; count < 30; count++) {
                 file[random.nextInt(file.length)] = (byte) random.nextInt();
             }
-            unread += KeyUsage.of(new InMemory(file)) instanceof Usage.Unread ? 1 : 0;
+            unread += KeyUsageScanner.measure(new InMemory(file)) instanceof Usage.Unread ? 1 : 0;
         }
         assertThat(unread).isPositive();
     }
 
     private static List<Usage.Prefix> prefixes(List<String> keys) {
-        var prefixes = new Prefixes();
+        var prefixes = new PrefixTotals();
         keys.forEach(key -> prefixes.add(ByteBuffer.wrap(key.getBytes(UTF_8)), 1, true));
-        return prefixes.all();
+        return prefixes.toList();
     }
 
     @ParameterizedTest

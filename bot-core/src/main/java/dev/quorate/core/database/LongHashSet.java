@@ -3,9 +3,9 @@ package dev.quorate.core.database;
 import java.io.IOException;
 
 /// A set of well-spread hashes in one array, at 8 bytes a slot. Boxed, a million of them would take 50 MB.
-final class HashSet64 {
+final class LongHashSet {
     /// The set has reached its limit.
-    static final class Full extends IOException {
+    static final class FullException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -17,40 +17,40 @@ final class HashSet64 {
     private int size;
 
     /// `mostSlots` is a power of two.
-    HashSet64(int mostSlots) {
+    LongHashSet(int mostSlots) {
         this.mostSlots = mostSlots;
     }
 
-    boolean has(long hash) {
-        return slots[place(slots, hash | Long.MIN_VALUE)] != 0;
+    boolean contains(long hash) {
+        return slots[findSlot(slots, hash | Long.MIN_VALUE)] != 0;
     }
 
     /// Returns whether the hash is new.
-    boolean add(long hash) throws Full {
-        if (has(hash)) {
+    boolean add(long hash) throws FullException {
+        if (contains(hash)) {
             return false;
         }
         if (++size > slots.length / 4 * 3) {
             grow();
         }
-        slots[place(slots, hash | Long.MIN_VALUE)] = hash | Long.MIN_VALUE;
+        slots[findSlot(slots, hash | Long.MIN_VALUE)] = hash | Long.MIN_VALUE;
         return true;
     }
 
-    private void grow() throws Full {
+    private void grow() throws FullException {
         if (slots.length >= mostSlots) {
-            throw new Full();
+            throw new FullException();
         }
         var larger = new long[2 * slots.length];
         for (var stored : slots) {
             if (stored != 0) {
-                larger[place(larger, stored)] = stored;
+                larger[findSlot(larger, stored)] = stored;
             }
         }
         slots = larger;
     }
 
-    private static int place(long[] slots, long stored) {
+    private static int findSlot(long[] slots, long stored) {
         var at = (int) stored & (slots.length - 1);
         while (slots[at] != 0 && slots[at] != stored) {
             at = (at + 1) & (slots.length - 1);

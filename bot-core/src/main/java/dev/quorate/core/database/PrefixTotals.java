@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Adds up bytes by the prefix of their keys. Clients choose the keys, so a prefix has only plain words, never has the
 /// key's last part, and their number is limited.
-final class Prefixes {
+final class PrefixTotals {
     private static final String WITHOUT = "(keys without a prefix)";
     private static final String OTHERS = "(other prefixes)";
     private static final String HIDDEN = "*";
@@ -39,7 +39,7 @@ final class Prefixes {
     /// `key` may be only the start of the key.
     void add(ByteBuffer key, long bytes, boolean isLive) {
         var sum = sums.computeIfAbsent(
-                admitted(parts(StandardCharsets.ISO_8859_1.decode(key).toString())), _ -> new Sum());
+                chooseName(splitPrefix(StandardCharsets.ISO_8859_1.decode(key).toString())), _ -> new Sum());
         if (isLive) {
             sum.keys++;
             sum.live += bytes;
@@ -48,7 +48,7 @@ final class Prefixes {
         }
     }
 
-    List<Usage.Prefix> all() {
+    List<Usage.Prefix> toList() {
         return sums.entrySet().stream()
                 .map(one -> new Usage.Prefix(
                         one.getKey(), one.getValue().keys, one.getValue().live, one.getValue().history))
@@ -56,7 +56,7 @@ final class Prefixes {
     }
 
     /// What has no room under its own name is counted under a shorter one.
-    private String admitted(List<String> parts) {
+    private String chooseName(List<String> parts) {
         var name = parts.isEmpty() ? WITHOUT : String.join("", parts);
         if (parts.isEmpty() || sums.containsKey(name)) {
             return name;
@@ -73,7 +73,7 @@ final class Prefixes {
 
     /// Returns the first two parts with their separators. Kubernetes puts the API group of a custom resource before
     /// its kind, so that gets a third.
-    private static List<String> parts(String key) {
+    private static List<String> splitPrefix(String key) {
         var separator = key.indexOf('/') >= 0 ? '/' : ':';
         var parts = new ArrayList<String>();
         var from = key.startsWith("/") ? 1 : 0;

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A database in a file on this machine.
-public final class FileBytes implements Bytes, Closeable {
+public final class FileByteSource implements ByteSource, Closeable {
     /// Unlike a channel it is not closed by an interrupt, which would pass for a file that cannot be read.
     private final RandomAccessFile file;
 
     private final long size;
 
-    public FileBytes(Path path) throws IOException {
+    public FileByteSource(Path path) throws IOException {
         size = Files.size(path);
         file = new RandomAccessFile(path.toFile(), "r");
     }

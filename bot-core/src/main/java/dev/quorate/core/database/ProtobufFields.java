@@ -11,29 +11,29 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The fields of one small protobuf message: enough to read what etcd stores without a dependency.
-public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
+public record ProtobufFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> pieces) {
     private static final int VARINT = 0;
     private static final int EIGHT_BYTES = 1;
     private static final int LENGTH = 2;
     private static final int FOUR_BYTES = 5;
 
     /// Parses a message up to the first bytes that are not valid protobuf.
-    public static ProtoFields of(ByteBuffer message) {
+    public static ProtobufFields of(ByteBuffer message) {
         return parse(message, false, _ -> {});
     }
 
     /// Parses the start of a message. Of a field that goes on beyond it, the bytes that are there are kept.
-    public static ProtoFields ofStart(ByteBuffer start) {
+    public static ProtobufFields ofTruncated(ByteBuffer start) {
         return parse(start, true, _ -> {});
     }
 
-    private static ProtoFields parse(ByteBuffer message, boolean cut, Consumer<ProtoFields> afterEach) {
-        var fields = new ProtoFields(new HashMap<>(), new HashMap<>());
+    private static ProtobufFields parse(ByteBuffer message, boolean cut, Consumer<ProtobufFields> afterEach) {
+        var fields = new ProtobufFields(new HashMap<>(), new HashMap<>());
         var bytes = message.duplicate();
         try {
             var more = true;
             while (more && bytes.hasRemaining()) {
-                more = fields.add(bytes, cut);
+                more = fields.readField(bytes, cut);
                 afterEach.accept(fields);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -43,7 +43,7 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
     }
 
     /// Returns all values of a repeated field of strings or bytes.
-    static List<ByteBuffer> repeated(ByteBuffer message, int field) {
+    static List<ByteBuffer> readRepeated(ByteBuffer message, int field) {
         var values = new ArrayList<ByteBuffer>();
         parse(
                 message,
@@ -61,15 +61,15 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
         return pieces.getOrDefault(field, ByteBuffer.allocate(0));
     }
 
-    private boolean add(ByteBuffer bytes, boolean cut) {
-        var tag = varint(bytes);
+    private boolean readField(ByteBuffer bytes, boolean cut) {
+        var tag = readVarint(bytes);
         var field = (int) (tag >>> 3);
         switch ((int) (tag & 7)) {
-            case VARINT -> numbers.put(field, varint(bytes));
+            case VARINT -> numbers.put(field, readVarint(bytes));
             case EIGHT_BYTES -> bytes.position(bytes.position() + Long.BYTES);
             case FOUR_BYTES -> bytes.position(bytes.position() + Integer.BYTES);
             case LENGTH -> {
-                var length = cut ? Math.min(varint(bytes), bytes.remaining()) : varint(bytes);
+                var length = cut ? Math.min(readVarint(bytes), bytes.remaining()) : readVarint(bytes);
                 if (length < 0 || length > bytes.remaining()) {
                     return false;
                 }
@@ -104,7 +104,7 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
         message.write((int) rest);
     }
 
-    static long varint(ByteBuffer bytes) {
+    static long readVarint(ByteBuffer bytes) {
         var value = 0L;
         for (var shift = 0; shift < Long.SIZE; shift += 7) {
             var next = bytes.get();

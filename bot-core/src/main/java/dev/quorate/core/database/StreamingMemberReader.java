@@ -16,7 +16,7 @@ import java.util.Set;
 ///
 /// The first two pages name the root page. The pages between the root and the members are tree pages whose keys are
 /// member ids in hex, and hardly any other page looks like that.
-public final class PassingDatabase {
+public final class StreamingMemberReader {
     private static final int USUAL_PAGE = 4096;
     private static final int LARGEST_PAGE = 64 * 1024;
     private static final int HEX = 16;
@@ -34,7 +34,7 @@ public final class PassingDatabase {
     private Optional<StoredMembers> members = Optional.empty();
 
     /// Consumes the next bytes. Returns true once the members are known; no more input is needed then.
-    public boolean take(byte[] bytes, int offset, int length) throws IOException {
+    public boolean consume(byte[] bytes, int offset, int length) throws IOException {
         var at = offset;
         while (members.isEmpty() && at < offset + length) {
             var part = Math.min(page.length - filled, offset + length - at);
@@ -42,7 +42,7 @@ public final class PassingDatabase {
             filled += part;
             at += part;
             if (filled == page.length) {
-                fill();
+                finishPage();
             }
         }
         return members.isPresent();
@@ -53,12 +53,12 @@ public final class PassingDatabase {
         return members.orElseGet(() -> new StoredMembers.Unread("its database does not tell its members"));
     }
 
-    private void fill() throws IOException {
+    private void finishPage() throws IOException {
         if (passed == 0 && page.length == USUAL_PAGE) {
-            order = BoltFile.order(header(), Page.HEADER);
-            var size = header().getInt(Page.HEADER + 8);
+            order = BoltFile.detectByteOrder(header(), BoltPage.HEADER);
+            var size = header().getInt(BoltPage.HEADER + 8);
             if (Integer.bitCount(size) != 1 || size < USUAL_PAGE || size > LARGEST_PAGE) {
-                throw new Damage("its first page says that pages have " + size + " bytes");
+                throw new CorruptFileException("its first page says that pages have " + size + " bytes");
             }
             if (size > page.length) {
                 page = Arrays.copyOf(page, size);
@@ -67,10 +67,10 @@ public final class PassingDatabase {
         }
         var number = passed / page.length;
         if (number < 2) {
-            roots.add(header().getLong(Page.HEADER + 16));
+            roots.add(header().getLong(BoltPage.HEADER + 16));
         }
         if (number < 2 || isWanted(number)) {
-            keep(number);
+            keepPage(number);
         }
         passed += page.length;
         filled = 0;
@@ -80,12 +80,12 @@ public final class PassingDatabase {
         return ByteBuffer.wrap(page).order(order);
     }
 
-    private void keep(long number) {
+    private void keepPage(long number) {
         if (kept.size() < MOST_PAGES) {
             kept.put(number, page.clone());
         }
         if (kept.keySet().containsAll(roots)) {
-            members = read();
+            members = tryReadMembers();
         }
     }
 
@@ -99,14 +99,14 @@ public final class PassingDatabase {
             return false;
         }
         try {
-            return isId(Page.at(new Window(new Sparse(), passed, header, order), passed)
-                    .key(0));
-        } catch (Damage | Missing e) {
+            return isMemberId(BoltPage.read(new FileWindow(new KeptPages(), passed, header, order), passed)
+                    .readKey(0));
+        } catch (CorruptFileException | MissingPageException e) {
             return false;
         }
     }
 
-    private static boolean isId(byte[] key) {
+    private static boolean isMemberId(byte[] key) {
         if (key.length == 0 || key.length > ID) {
             return false;
         }
@@ -119,21 +119,21 @@ public final class PassingDatabase {
     }
 
     /// Empty while a page is missing that may still come.
-    private Optional<StoredMembers> read() {
+    private Optional<StoredMembers> tryReadMembers() {
         try {
-            return Optional.of(EtcdDatabase.members(new Sparse()));
+            return Optional.of(EtcdDatabase.readMembers(new KeptPages()));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
     /// A page that has not come yet, or that was not kept.
-    private static final class Missing extends IOException {
+    private static final class MissingPageException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
     /// The pages that are kept, as a file of unknown length.
-    private final class Sparse implements Bytes {
+    private final class KeptPages implements ByteSource {
         @Override
         public long size() {
             return Long.MAX_VALUE;
@@ -145,7 +145,7 @@ public final class PassingDatabase {
             for (var done = 0; done < length; ) {
                 var from = kept.get((offset + done) / page.length);
                 if (from == null) {
-                    throw new Missing();
+                    throw new MissingPageException();
                 }
                 var start = (int) ((offset + done) % page.length);
                 var part = Math.min(length - done, page.length - start);
