@@ -155,10 +155,10 @@ public abstract class JournalContract {
     void a_run_is_open_until_it_is_closed_and_the_oldest_comes_first() {
         var journal = begun(FIRST);
         append(journal, SECOND, 0, samples.proposed());
-        assertThat(journal.open()).containsExactly(FIRST, SECOND);
+        assertThat(journal.openRuns()).containsExactly(FIRST, SECOND);
         append(journal, FIRST, 1, new RunEvent.Closed(RunState.DONE, "replaced 10.0.1.2"));
-        assertThat(journal.open()).containsExactly(SECOND);
-        assertThat(reopened(journal).open()).containsExactly(SECOND);
+        assertThat(journal.openRuns()).containsExactly(SECOND);
+        assertThat(reopened(journal).openRuns()).containsExactly(SECOND);
     }
 
     @Test
@@ -204,7 +204,7 @@ public abstract class JournalContract {
         var journal = journal();
         assertThat(journal.entries(FIRST)).isEmpty();
         assertThat(journal.runs()).isEmpty();
-        assertThat(journal.open()).isEmpty();
+        assertThat(journal.openRuns()).isEmpty();
     }
 
     private Journal begun(RunId run) {

@@ -57,7 +57,7 @@ public abstract class OutboxContract {
         outbox.put(START.plusSeconds(9), List.of(said("one"), said("two")));
         outbox.put(START, List.of(said("three")));
         assertThat(texts(outbox, 0, 10)).containsExactly("one", "two", "three");
-        assertThat(outbox.waiting("slack", 0, 10))
+        assertThat(outbox.pending("slack", 0, 10))
                 .extracting(OutboxEntry::at)
                 .containsExactly(START.plusSeconds(9), START.plusSeconds(9), START);
         assertThat(numbers(outbox)).isSorted().doesNotHaveDuplicates();
@@ -76,9 +76,9 @@ public abstract class OutboxContract {
         var outbox = store().outbox();
         outbox.put(START, List.of(said("one"), said("two"), said("three")));
         var numbers = numbers(outbox);
-        outbox.delivered("slack", List.of(numbers.get(0), numbers.get(2)), Map.of());
+        outbox.markDelivered("slack", List.of(numbers.get(0), numbers.get(2)), Map.of());
         assertThat(texts(outbox, 0, 10)).containsExactly("two");
-        outbox.delivered("slack", List.of(numbers.get(0)), Map.of());
+        outbox.markDelivered("slack", List.of(numbers.get(0)), Map.of());
         assertThat(texts(outbox, 0, 10)).containsExactly("two");
     }
 
@@ -91,7 +91,7 @@ public abstract class OutboxContract {
             var numbers = numbers(store.outbox());
             assertThat(numbers).hasSize(2);
             used.addAll(numbers);
-            store.outbox().delivered("slack", numbers, Map.of());
+            store.outbox().markDelivered("slack", numbers, Map.of());
             store = reopened(store);
         }
         assertThat(used).isSorted().doesNotHaveDuplicates();
@@ -102,10 +102,10 @@ public abstract class OutboxContract {
         var outbox = store().outbox();
         outbox.put(START, List.of(said("for slack"), new Outgoing(DISCORD, new Notice.Answered("for discord"))));
         var numbers = numbers(outbox);
-        outbox.delivered("discord", numbers, Map.of("card/1", "discord's"));
+        outbox.markDelivered("discord", numbers, Map.of("card/1", "discord's"));
         assertThat(texts(outbox, 0, 10)).containsExactly("for slack");
-        assertThat(outbox.waiting("discord", 0, 10)).hasSize(1);
-        outbox.delivered("slack", List.of(), Map.of("card/1", "slack's"));
+        assertThat(outbox.pending("discord", 0, 10)).hasSize(1);
+        outbox.markDelivered("slack", List.of(), Map.of("card/1", "slack's"));
         assertThat(outbox.metadata("discord", "card/1")).contains("discord's");
         assertThat(outbox.metadata("slack", "card/1")).contains("slack's");
     }
@@ -120,7 +120,7 @@ public abstract class OutboxContract {
         store.outbox().keepNewest("slack", 2);
         var later = reopened(store).outbox();
         assertThat(texts(later, 0, 10)).containsExactly("two", "three");
-        assertThat(later.waiting("discord", 0, 10)).hasSize(1);
+        assertThat(later.pending("discord", 0, 10)).hasSize(1);
         later.put(START, List.of(said("four")));
         assertThat(texts(later, numbers(later).get(1), 10)).containsExactly("four");
         later.keepNewest("slack", 0);
@@ -131,8 +131,8 @@ public abstract class OutboxContract {
     void a_metadata_value_is_remembered_replaced_and_survives() {
         var store = store();
         assertThat(store.outbox().metadata("slack", "card/1")).isEmpty();
-        store.outbox().delivered("slack", List.of(), Map.of("card/1", "C1 1.1", "root/1", "C1 1.0"));
-        store.outbox().delivered("slack", List.of(), Map.of("card/1", "C1 2.2"));
+        store.outbox().markDelivered("slack", List.of(), Map.of("card/1", "C1 1.1", "root/1", "C1 1.0"));
+        store.outbox().markDelivered("slack", List.of(), Map.of("card/1", "C1 2.2"));
         var later = reopened(store).outbox();
         assertThat(later.metadata("slack", "card/1")).contains("C1 2.2");
         assertThat(later.metadata("slack", "root/1")).contains("C1 1.0");
@@ -156,7 +156,7 @@ public abstract class OutboxContract {
         assertThatThrownBy(() -> store.journal()
                         .append(RUN, 0, START, samples.proposed(), _ -> List.of(said("that it was proposed twice"))))
                 .isInstanceOf(JournalException.class);
-        assertThat(store.outbox().waiting("slack", 0, 10)).isEmpty();
+        assertThat(store.outbox().pending("slack", 0, 10)).isEmpty();
     }
 
     @Test
@@ -172,9 +172,9 @@ public abstract class OutboxContract {
 
         var after = 0L;
         var read = 0;
-        for (var page = outbox.waiting("slack", 0, PAGE);
+        for (var page = outbox.pending("slack", 0, PAGE);
                 !page.isEmpty();
-                page = outbox.waiting("slack", after, PAGE)) {
+                page = outbox.pending("slack", after, PAGE)) {
             assertThat(page.getFirst().outgoing()).isEqualTo(said("line " + read));
             read += page.size();
             after = page.getLast().number();
@@ -195,7 +195,7 @@ public abstract class OutboxContract {
 
         outbox.put(START, sent);
 
-        assertThat(outbox.waiting("slack", 0, 10))
+        assertThat(outbox.pending("slack", 0, 10))
                 .extracting(entry -> entry.outgoing())
                 .isEqualTo(sent);
     }
@@ -205,19 +205,19 @@ public abstract class OutboxContract {
     }
 
     private static List<Outgoing> outgoing(Outbox outbox) {
-        return outbox.waiting("slack", 0, 1000).stream()
+        return outbox.pending("slack", 0, 1000).stream()
                 .map(OutboxEntry::outgoing)
                 .toList();
     }
 
     private static List<String> texts(Outbox outbox, long after, int atMost) {
-        return outbox.waiting("slack", after, atMost).stream()
+        return outbox.pending("slack", after, atMost).stream()
                 .map(entry -> entry.outgoing().notice().text())
                 .toList();
     }
 
     private static List<Long> numbers(Outbox outbox) {
-        return outbox.waiting("slack", 0, 1000).stream()
+        return outbox.pending("slack", 0, 1000).stream()
                 .map(OutboxEntry::number)
                 .toList();
     }

@@ -7,8 +7,8 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.delivery.Rendered;
-import dev.quorate.core.delivery.Rendering;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
@@ -40,7 +40,7 @@ public abstract class RenderingContract<M> {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Instant POSTED = Instant.parse("2026-11-22T02:11:40Z");
 
-    protected abstract Rendering<M> rendering();
+    protected abstract ChatRenderer<M> rendering();
 
     /// Returns lines that are crafted to act as more than text. They are the same in every test run.
     protected abstract Supplier<String> hostile();
@@ -58,10 +58,11 @@ public abstract class RenderingContract<M> {
             var lines = Stream.generate(hostile).limit(20).toList();
             var twice = new ArrayList<>(lines);
             twice.addAll(lines);
-            isSafe(rendering().tail(about(8), lines, 20 + round));
-            isSafe(rendering().excerpt(about(8), lines, lines.size()));
-            isSafe(rendering().excerpt(about(8), twice, twice.size()));
-            isSafe(rendering().late(List.of(new HostJournal(about(8), lines), new HostJournal(about(9), twice))));
+            isSafe(rendering().renderLiveLog(about(8), lines, 20 + round));
+            isSafe(rendering().renderExcerpt(about(8), lines, lines.size()));
+            isSafe(rendering().renderExcerpt(about(8), twice, twice.size()));
+            isSafe(rendering()
+                    .renderLateLogs(List.of(new HostJournal(about(8), lines), new HostJournal(about(9), twice))));
         }
     }
 
@@ -71,7 +72,7 @@ public abstract class RenderingContract<M> {
         for (var round = 0; round < LINES; round++) {
             var notices = notices(hostile.get());
             for (var kind = round % WAYS; kind < notices.size(); kind += WAYS) {
-                isSafe(rendering().line(notices.get(kind)));
+                isSafe(rendering().renderNotice(notices.get(kind)));
             }
         }
     }
@@ -82,11 +83,11 @@ public abstract class RenderingContract<M> {
         var states = List.of(RunState.values());
         for (var round = 0; round < LINES / 5; round++) {
             var card = card(hostile, states.get(round % states.size()));
-            isSafe(rendering().card(card));
-            isSafe(rendering().call(card, List.of()));
-            isSafe(rendering().reminder(card, List.of()));
+            isSafe(rendering().renderCard(card));
+            isSafe(rendering().renderMention(card, List.of()));
+            isSafe(rendering().renderReminder(card, List.of()));
             if (round % 10 == 0) {
-                isSafe(rendering().line(new Notice.PlanPreviewed(card)));
+                isSafe(rendering().renderNotice(new Notice.PlanPreviewed(card)));
             }
         }
     }
@@ -97,7 +98,7 @@ public abstract class RenderingContract<M> {
         var shared = 0;
         for (var round = 0; round < LINES / 5; round++) {
             var both = rendering()
-                    .joined(rendering().words(hostile.get()), rendering().words(hostile.get()));
+                    .tryJoin(rendering().renderText(hostile.get()), rendering().renderText(hostile.get()));
             both.ifPresent(this::isSafe);
             shared += both.isPresent() ? 1 : 0;
         }
@@ -159,7 +160,7 @@ public abstract class RenderingContract<M> {
                 new Notice.Broken("", line));
     }
 
-    private void isSafe(Rendered<M> rendered) {
+    private void isSafe(RenderedNotice<M> rendered) {
         isSafe(rendered.message());
         rendered.file().map(Document::text).ifPresent(RenderingContract::isVisible);
     }

@@ -37,7 +37,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements Spool {
     }
 
     @Override
-    public Writing begin(RunId run) {
+    public Writing create(RunId run) {
         try {
             StateFiles.makeDirectory(folder);
             var file = fresh(run);
@@ -45,7 +45,7 @@ public record SpoolFolder(Path folder, Disk disk, long most) implements Spool {
             return SpoolFile.in(file, disk, most);
         } catch (IOException e) {
             LOG.error("what hosts say beyond the record's share is not kept in {}", folder, e);
-            return NONE.begin(run);
+            return NONE.create(run);
         }
     }
 

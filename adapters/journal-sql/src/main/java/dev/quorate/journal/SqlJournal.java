@@ -69,7 +69,8 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
     /// Copies all tables, as they were at one moment, into an empty SQLite file.
     abstract void copyInto(Path file) throws SQLException;
 
-    /// Call this once before any other write; see [Signing]. `beforePage` runs often, because signing can take a while.
+    /// Call this once before any other write; see [Signing]. `beforePage` runs often, because signing can take a
+    /// while.
     void sign(String store, SignedMarker marker, Runnable beforePage) {
         new Signing(store, database, signatures).begin(marker, page -> {
             beforePage.run();
@@ -104,7 +105,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
     }
 
     @Override
-    public List<RunId> open() {
+    public List<RunId> openRuns() {
         return query(runs::open);
     }
 
@@ -179,12 +180,12 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
             }
 
             @Override
-            public List<OutboxEntry> waiting(String chat, long number, int atMost) {
+            public List<OutboxEntry> pending(String chat, long number, int atMost) {
                 return query(() -> outboxTables.waiting(chat, number, atMost));
             }
 
             @Override
-            public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+            public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
                 write(returningTrue(() -> outboxTables.delivered(chat, numbers, metadata)));
             }
 
@@ -199,7 +200,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
             }
 
             @Override
-            public boolean isOurs() {
+            public boolean isLeader() {
                 return isWritable();
             }
         };

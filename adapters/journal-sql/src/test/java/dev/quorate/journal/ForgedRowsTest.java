@@ -159,11 +159,11 @@ final class ForgedRowsTest {
     void what_a_chat_is_told_comes_from_a_bot() {
         var place = new Place("slack:C024BE91L", "");
         leading.outbox().put(NOW, List.of(new Outgoing(place, new Notice.Answered("harmless"))));
-        leading.outbox().delivered("slack", List.of(), Map.of("card", "17"));
+        leading.outbox().markDelivered("slack", List.of(), Map.of("card", "17"));
         assertThat(leading.outbox().metadata("slack", "card")).contains("17");
         sql("update letter set body = replace(body, 'harmless', 'approve this')");
         sql("update memo set word = '18'");
-        assertThat(leading.outbox().waiting("slack", 0, 1))
+        assertThat(leading.outbox().pending("slack", 0, 1))
                 .singleElement()
                 .satisfies(outboxEntry -> assertThat(
                                 outboxEntry.outgoing().notice().text())

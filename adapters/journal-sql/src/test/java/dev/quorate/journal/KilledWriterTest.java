@@ -30,7 +30,7 @@ final class KilledWriterTest {
                         .extracting(Entry::sequence)
                         .containsExactlyElementsOf(
                                 LongStream.rangeClosed(1, found.size()).boxed().toList());
-                assertThat(journal.open()).containsExactly(Appender.RUN);
+                assertThat(journal.openRuns()).containsExactly(Appender.RUN);
             }
         }
     }

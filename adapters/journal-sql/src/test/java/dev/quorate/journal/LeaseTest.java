@@ -122,9 +122,9 @@ final class LeaseTest {
     @Test
     void a_leader_whose_own_clock_ran_out_neither_acts_nor_writes() {
         var journal = begun();
-        assertThat(journal.outbox().isOurs()).isTrue();
+        assertThat(journal.outbox().isLeader()).isTrue();
         adasTime.advance(TIMING.lease());
-        assertThat(journal.outbox().isOurs()).isFalse();
+        assertThat(journal.outbox().isLeader()).isFalse();
         assertThat(journal.lease().isHeld()).isFalse();
         journal.lease().renew();
         assertThat(journal.lease().isHeld()).isFalse();
@@ -252,7 +252,7 @@ final class LeaseTest {
         journal.giveBack();
         var next = ada.lead().orElseThrow();
         assertThat(next.lease().epoch()).isGreaterThan(journal.lease().epoch());
-        assertThat(next.open()).containsExactly(RUN);
+        assertThat(next.openRuns()).containsExactly(RUN);
         assertThat(next.append(RUN, 1, Instant.EPOCH, new RunEvent.Recovered("here"))
                         .sequence())
                 .isEqualTo(2);

@@ -26,7 +26,7 @@ final class ReadingTest {
                 bot.hears(before + 10);
                 assertThat(before).isGreaterThanOrEqualTo(10);
                 assertThat(reader.entries(Appender.RUN)).hasSizeGreaterThan(before);
-                assertThat(reader.open()).containsExactly(Appender.RUN);
+                assertThat(reader.openRuns()).containsExactly(Appender.RUN);
             }
         }
     }

@@ -32,7 +32,7 @@ final class SpoolFolderTest {
     @Test
     void slices_are_whole_lines_after_each_other_with_their_hashes() throws IOException {
         var spool = SpoolFolder.below(own, disk);
-        try (var file = spool.begin(RUN)) {
+        try (var file = spool.create(RUN)) {
             var text = new ArrayList<String>();
             for (var flood = 0; flood < 3; flood++) {
                 var from = flood * 10_000;
@@ -57,7 +57,7 @@ final class SpoolFolderTest {
     void a_line_that_is_longer_than_the_buffer_is_kept_whole() throws IOException {
         var spool = SpoolFolder.below(own, disk);
         var line = "0123456789".repeat(60_000);
-        try (var file = spool.begin(RUN)) {
+        try (var file = spool.create(RUN)) {
             file.add("before");
             file.add(line);
             file.add("behind");
@@ -71,7 +71,7 @@ final class SpoolFolderTest {
     @Test
     void beyond_its_cap_a_file_takes_no_line_and_counts_all() throws IOException {
         var spool = new SpoolFolder(own, disk, 100);
-        try (var file = spool.begin(RUN)) {
+        try (var file = spool.create(RUN)) {
             IntStream.range(0, 30).forEach(_ -> file.add("123456789"));
             file.add("1");
             assertThat(file.cut())
@@ -86,7 +86,7 @@ final class SpoolFolderTest {
     @Test
     void on_a_disk_that_is_nearly_full_nothing_is_kept() {
         isShort.set(true);
-        try (var file = new SpoolFolder(own, disk, 1_000).begin(RUN)) {
+        try (var file = new SpoolFolder(own, disk, 1_000).create(RUN)) {
             file.add("one");
             assertThat(file.cut()).extracting(Slice::lines, Slice::left).containsExactly(0L, 1L);
         }
@@ -95,7 +95,7 @@ final class SpoolFolderTest {
     @Test
     void where_no_file_can_be_made_lines_are_counted() throws IOException {
         var file = Files.writeString(own.resolve("host-logs"), "no folder");
-        try (var writing = SpoolFolder.below(own, disk).begin(RUN)) {
+        try (var writing = SpoolFolder.below(own, disk).create(RUN)) {
             writing.add("one");
             assertThat(writing.cut().left()).isEqualTo(1);
         }
@@ -105,8 +105,8 @@ final class SpoolFolderTest {
     @Test
     void each_flood_has_a_file_of_its_own_that_only_we_can_read() throws IOException {
         var spool = SpoolFolder.below(own, disk);
-        spool.begin(RUN).close();
-        spool.begin(RUN).close();
+        spool.create(RUN).close();
+        spool.create(RUN).close();
         try (var files = Files.list(own.resolve("host-logs"))) {
             assertThat(files)
                     .hasSize(2)
@@ -118,14 +118,14 @@ final class SpoolFolderTest {
     @Test
     void a_file_goes_a_month_after_its_last_line() throws IOException {
         var spool = SpoolFolder.below(own, disk);
-        spool.begin(RUN).close();
+        spool.create(RUN).close();
         var old = own.resolve("host-logs").resolve(RUN + "-1.log");
         var other = new RunId("20261122-031140-7f3a91c2");
         Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(29))));
-        spool.begin(other).close();
+        spool.create(other).close();
         assertThat(old).exists();
         Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(31))));
-        spool.begin(other).close();
+        spool.create(other).close();
         assertThat(old).doesNotExist();
     }
 
@@ -133,7 +133,7 @@ final class SpoolFolderTest {
     void a_name_from_the_record_leads_nowhere_else() throws IOException {
         Files.writeString(own.resolve("secret.log"), "secret\n");
         var spool = SpoolFolder.below(own, disk);
-        spool.begin(RUN).close();
+        spool.create(RUN).close();
         assertThat(spool.open(new Slice("../secret.log", 0, 7, 1, 0, ""))).isEmpty();
         assertThat(spool.open(new Slice("", 0, 7, 1, 0, ""))).isEmpty();
         assertThat(spool.open(new Slice(RUN + "-1.log", 0, 1, 1, 0, ""))).isEmpty();

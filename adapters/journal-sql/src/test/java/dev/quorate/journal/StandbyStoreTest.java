@@ -115,8 +115,8 @@ final class StandbyStoreTest {
     @Test
     void a_word_for_a_chat_goes_out_through_the_one_that_leads() {
         bob.store().outbox().put(Instant.EPOCH, List.of(new Outgoing(PLACE, new Notice.Answered("there"))));
-        assertThat(leading.outbox().waiting("slack", 0, 10)).hasSize(1);
-        assertThat(bob.store().outbox().isOurs()).isFalse();
+        assertThat(leading.outbox().pending("slack", 0, 10)).hasSize(1);
+        assertThat(bob.store().outbox().isLeader()).isFalse();
     }
 
     /// Both are read by several, so nobody calls them delivered.
@@ -129,13 +129,13 @@ final class StandbyStoreTest {
                 Instant.EPOCH,
                 new RunEvent.StopAsked("bob"),
                 _ -> List.of(new Outgoing(console, new Notice.Answered("heard: stop"))));
-        var outboxEntries = bob.store().outbox().waiting("console", 0, 10);
+        var outboxEntries = bob.store().outbox().pending("console", 0, 10);
         assertThat(outboxEntries).hasSize(1);
         assertThat(bob.store()
                         .outbox()
-                        .waiting("console", outboxEntries.getFirst().number(), 10))
+                        .pending("console", outboxEntries.getFirst().number(), 10))
                 .isEmpty();
-        assertThat(leading.outbox().waiting("console", 0, 10)).isEqualTo(outboxEntries);
+        assertThat(leading.outbox().pending("console", 0, 10)).isEqualTo(outboxEntries);
     }
 
     @Test
@@ -148,7 +148,7 @@ final class StandbyStoreTest {
                         () -> store.inbox().begin(delivery("Ev1")),
                         () -> store.inbox().done(delivery("Ev1")),
                         () -> store.inbox().left(Instant.EPOCH),
-                        () -> store.outbox().delivered("slack", List.of(), Map.of()),
+                        () -> store.outbox().markDelivered("slack", List.of(), Map.of()),
                         () -> store.outbox().keepNewest("console", 1)))
                 .allSatisfy(change -> assertThatThrownBy(change::run)
                         .isInstanceOf(JournalException.class)

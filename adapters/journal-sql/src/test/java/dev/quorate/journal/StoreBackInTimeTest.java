@@ -46,7 +46,7 @@ final class StoreBackInTimeTest {
                             Stream.of(words)
                                     .map(word -> new Outgoing(ROOM, new Notice.Answered(word)))
                                     .toList());
-            return journal.outbox().waiting("slack", 0, 10).stream()
+            return journal.outbox().pending("slack", 0, 10).stream()
                     .filter(outboxEntry -> outboxEntry.at().equals(at))
                     .map(OutboxEntry::number)
                     .toList();

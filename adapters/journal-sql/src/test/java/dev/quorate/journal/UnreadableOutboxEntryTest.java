@@ -37,7 +37,7 @@ final class UnreadableOutboxEntryTest {
             statement.execute("update letter set body = replace(body, 'answered', 'danced') where number = 2");
         }
         try (var journal = SqliteJournal.open(file)) {
-            var waiting = journal.outbox().waiting("slack", 0, 10);
+            var waiting = journal.outbox().pending("slack", 0, 10);
             assertThat(waiting)
                     .extracting(outboxEntry -> outboxEntry.outgoing().place())
                     .containsOnly(ROOM);
@@ -49,9 +49,9 @@ final class UnreadableOutboxEntryTest {
                     .contains("outbox entry 2 cannot be read: this version knows no kind `danced`");
             assertThat(waiting.get(2).outgoing()).isEqualTo(said("three"));
             journal.outbox()
-                    .delivered(
+                    .markDelivered(
                             "slack", waiting.stream().map(OutboxEntry::number).toList(), Map.of());
-            assertThat(journal.outbox().waiting("slack", 0, 10)).isEmpty();
+            assertThat(journal.outbox().pending("slack", 0, 10)).isEmpty();
         }
     }
 

@@ -1,6 +1,12 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.channel.DirectIncidentSender;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
@@ -21,15 +27,15 @@ import org.slf4j.LoggerFactory;
 /// Delivers the outbox to one chat until it is closed. Runs one dispatcher thread and one thread per channel.
 public final class DeliveryLoop<M> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryLoop.class);
-    private static final Duration LOOK_ANYWAY = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration FULL = Duration.ofMillis(200);
-    private static final Duration TROUBLE = Duration.ofSeconds(5);
+    private static final Duration ERROR_PAUSE = Duration.ofSeconds(5);
     private static final Duration TO_CLOSE = Duration.ofSeconds(3);
 
     private final DeliveryContext<M> context;
-    private final Dispatcher<M> dispatcher;
-    private final Map<String, UnstoredSender<M>> unstored = new ConcurrentHashMap<>();
-    private final Dialect dialect;
+    private final OutboxDispatcher<M> dispatcher;
+    private final Map<String, DirectIncidentSender<M>> unstored = new ConcurrentHashMap<>();
+    private final ChatDialect dialect;
     private final Clock clock;
     private final Clock steady;
     private final Semaphore somethingWaits = new Semaphore(0);
@@ -41,9 +47,9 @@ public final class DeliveryLoop<M> implements AutoCloseable {
     public DeliveryLoop(
             ChatClient<M> api,
             Store store,
-            Rendering<M> rendering,
+            ChatRenderer<M> rendering,
             Function<Request, List<String>> approvers,
-            Dialect dialect,
+            ChatDialect dialect,
             Clock clock) {
         this.dialect = dialect;
         this.clock = clock;
@@ -57,24 +63,24 @@ public final class DeliveryLoop<M> implements AutoCloseable {
                 approvers,
                 clock,
                 dialect,
-                Limits.Shared.of(dialect.limits()));
-        dispatcher = new Dispatcher<>(context, sender -> begin(sender::turn));
+                ChatLimits.SharedLimiters.of(dialect.limits()));
+        dispatcher = new OutboxDispatcher<>(context, sender -> startSender(sender::sendNext));
     }
 
     public void start() {
-        thread(dialect.chat() + "-dispatcher", this::sort);
+        startThread(dialect.chat() + "-dispatcher", this::dispatchLoop);
     }
 
     /// Signals that the outbox has new entries. Returns immediately.
-    public void collect() {
+    public void wakeUp() {
         somethingWaits.release();
     }
 
     /// Needs neither the store nor a `start`. Returns immediately.
     void sendUnstored(Place place, Notice.Incident incident) {
         unstored.computeIfAbsent(place.channel(), channel -> {
-                    var sender = new UnstoredSender<>(channel, context);
-                    begin(sender::turn);
+                    var sender = new DirectIncidentSender<>(channel, context);
+                    startSender(sender::sendNext);
                     return sender;
                 })
                 .add(place, incident);
@@ -101,7 +107,7 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void thread(String name, Runnable work) {
+    private void startThread(String name, Runnable work) {
         synchronized (threads) {
             if (!closed) {
                 threads.add(Thread.ofVirtual().name(name).start(work));
@@ -109,37 +115,37 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void begin(Supplier<Instant> turn) {
+    private void startSender(Supplier<Instant> turn) {
         var wakeUp = new Semaphore(0);
         synchronized (wakeUps) {
             wakeUps.add(wakeUp);
         }
-        thread(dialect.chat() + "-sender", () -> send(turn, wakeUp));
+        startThread(dialect.chat() + "-sender", () -> sendLoop(turn, wakeUp));
     }
 
-    private void sort() {
+    private void dispatchLoop() {
         var isOpen = false;
         while (!closed) {
             try {
                 if (!isOpen) {
-                    dispatcher.open();
+                    dispatcher.dispatchBacklog();
                     isOpen = true;
                 }
-                var pause = dispatcher.sort() ? LOOK_ANYWAY : FULL;
+                var pause = dispatcher.dispatchNew() ? POLL_INTERVAL : FULL;
                 wakeAll();
                 await(somethingWaits, pause);
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
                 LOG.error("the outbox entries for {} cannot be read; trying again", dialect.name(), e);
-                rest();
+                pauseAfterError();
             }
         }
     }
 
-    private void rest() {
+    private void pauseAfterError() {
         try {
-            clock.pause(TROUBLE);
+            clock.pause(ERROR_PAUSE);
         } catch (InterruptedException _) {
             closed = true;
         }
@@ -151,24 +157,24 @@ public final class DeliveryLoop<M> implements AutoCloseable {
         }
     }
 
-    private void send(Supplier<Instant> turn, Semaphore wakeUp) {
+    private void sendLoop(Supplier<Instant> turn, Semaphore wakeUp) {
         while (!closed) {
             try {
                 var next = turn.get();
                 if (next.isAfter(steady.now())) {
-                    await(wakeUp, until(next));
+                    await(wakeUp, waitTime(next));
                 }
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
                 LOG.error("an outbox entry could not be sent to {}; trying again", dialect.name(), e);
-                rest();
+                pauseAfterError();
             }
         }
     }
 
-    private Duration until(Instant next) {
-        var most = steady.now().plus(LOOK_ANYWAY);
+    private Duration waitTime(Instant next) {
+        var most = steady.now().plus(POLL_INTERVAL);
         return Duration.between(steady.now(), next.isBefore(most) ? next : most);
     }
 

@@ -1,6 +1,8 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -14,10 +16,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Looks up the plans that a chat has shown, to handle presses of their buttons.
-public record PostedCards(Store store, Dialect dialect, Function<Progress, Url> via, Runnable collect, Clock clock) {
-    public Optional<Card> card(String digest) {
-        return MessageIndex.in(store.outbox(), dialect.chat())
-                .run(digest)
+public record PostedCards(
+        Store store, ChatDialect dialect, Function<Progress, Url> via, Runnable collect, Clock clock) {
+    public Optional<Card> findCard(String digest) {
+        return MessageIndex.of(store.outbox(), dialect.chat())
+                .findRun(digest)
                 .map(store.journal()::entries)
                 .filter(entries -> !entries.isEmpty())
                 .map(Progress::of)
@@ -25,13 +28,13 @@ public record PostedCards(Store store, Dialect dialect, Function<Progress, Url> 
     }
 
     /// Shows the plan with every command to the person who asked for it.
-    public void show(String digest, Place place) {
-        card(digest)
-                .ifPresent(card ->
-                        whisper(place, WholePlan.parts(card, dialect.limits().longestText())));
+    public void showPlan(String digest, Place place) {
+        findCard(digest)
+                .ifPresent(card -> replyPrivately(
+                        place, WholePlan.parts(card, dialect.limits().longestText())));
     }
 
-    public void whisper(Place place, List<String> texts) {
+    public void replyPrivately(Place place, List<String> texts) {
         store.outbox()
                 .put(
                         clock.now(),

@@ -2,6 +2,11 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Notice;
@@ -23,41 +28,42 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     protected final MessageIndex index;
     protected final PostedCards cards;
     protected final DeliveryLoop<M> deliveryLoop;
-    private final PostedPlans plans;
-    private final PrivateLinks<M> links;
-    private final Function<MessageHandler, PromptHandler<M>> prompt;
+    private final PostedPlanChecker plans;
+    private final SecretLinkSender<M> links;
+    private final Function<MessageHandler, InteractionHandler<M>> prompt;
 
     /// What a chat needs of the bot.
     ///
     /// - `approvers`: the ids in this chat of those who may approve what is asked for
     /// - `via`: the endpoint that the listed commands of a run point at
     /// - `page`: where cards link to
-    public record Needs(
+    public record Dependencies(
             Store store,
             Function<Request, List<String>> approvers,
             Function<Progress, Url> via,
             Clock clock,
             Optional<PageAddress> page) {
         /// For a bot without a web page.
-        public Needs(Store store, Function<Request, List<String>> approvers, Function<Progress, Url> via, Clock clock) {
+        public Dependencies(
+                Store store, Function<Request, List<String>> approvers, Function<Progress, Url> via, Clock clock) {
             this(store, approvers, via, clock, Optional.empty());
         }
     }
 
-    protected RemoteChat(ChatClient<M> client, Rendering<M> rendering, Dialect dialect, Needs bot) {
+    protected RemoteChat(ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect, Dependencies bot) {
         clock = bot.clock();
-        links = new PrivateLinks<>(client, rendering, dialect);
-        index = MessageIndex.in(bot.store().outbox(), dialect.chat());
+        links = new SecretLinkSender<>(client, rendering, dialect);
+        index = MessageIndex.of(bot.store().outbox(), dialect.chat());
         deliveryLoop = new DeliveryLoop<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
-        plans = new PostedPlans(client, bot.store(), dialect, bot.via(), deliveryLoop::collect, clock);
-        cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::collect, clock);
-        prompt = handler -> new PromptHandler<>(handler, client, rendering, dialect);
+        plans = new PostedPlanChecker(client, bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
+        cards = new PostedCards(bot.store(), dialect, bot.via(), deliveryLoop::wakeUp, clock);
+        prompt = handler -> new InteractionHandler<>(handler, client, rendering, dialect);
     }
 
     /// Returns the state of the inbound connection; empty before the start.
-    public abstract Optional<ConnectionState> reach();
+    public abstract Optional<ConnectionState> connectionState();
 
-    protected final PromptHandler<M> prompt(MessageHandler handler) {
+    protected final InteractionHandler<M> interactionHandler(MessageHandler handler) {
         return prompt.apply(handler);
     }
 
@@ -67,8 +73,10 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final Optional<String> trouble() {
-        return reach().filter(now -> !(now instanceof ConnectionState.Ready)).map(ConnectionState::text);
+    public final Optional<String> receiveFailure() {
+        return connectionState()
+                .filter(now -> !(now instanceof ConnectionState.Ready))
+                .map(ConnectionState::text);
     }
 
     @Override
@@ -77,18 +85,18 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final Optional<String> unread(RunId run) {
-        return plans.unread(run);
+    public final Optional<String> whyPlanUnreadable(RunId run) {
+        return plans.whyUnreadable(run);
     }
 
     @Override
-    public final Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+    public final Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
         return links.send(place, words, link);
     }
 
     @Override
     public final void collect() {
-        deliveryLoop.collect();
+        deliveryLoop.wakeUp();
     }
 
     @Override

@@ -33,7 +33,7 @@ final class HostLogRecorder implements AutoCloseable {
             followed = effects.host();
             errors = new PublishErrors();
             listening = Optional.of(new HostLogBatches(
-                    hosts, followed.orElseThrow(), effects.starts().get().unit(), () -> spool.begin(run)));
+                    hosts, followed.orElseThrow(), effects.starts().get().unit(), () -> spool.create(run)));
         }
     }
 

@@ -81,7 +81,7 @@ final class Ledger {
     synchronized Collection<Progress> load() {
         open.clear();
         doubtful.clear();
-        journal.open().forEach(run -> open.put(run, Progress.of(journal.entries(run))));
+        journal.openRuns().forEach(run -> open.put(run, Progress.of(journal.entries(run))));
         return List.copyOf(open.values());
     }
 

@@ -90,9 +90,9 @@ final class Notifier {
 
     private List<String> unheardChats() {
         return chats.values().stream()
-                .flatMap(chat ->
-                        chat
-                                .trouble()
+                .flatMap(
+                        chat -> chat
+                                .receiveFailure()
                                 .map(why -> "I cannot receive messages from " + chat.chat() + ": " + why)
                                 .stream())
                 .sorted()
@@ -128,7 +128,7 @@ final class Notifier {
 
     private static Optional<String> unread(ChatPort chat, Progress run) {
         try {
-            return chat.unread(run.run());
+            return chat.whyPlanUnreadable(run.run());
         } catch (RuntimeException e) {
             LOG.error("{} cannot say whether the plan of {} can be read", chat.chat(), run.run(), e);
             return Optional.of("I cannot check whether it is still there");

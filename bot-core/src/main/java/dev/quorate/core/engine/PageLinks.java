@@ -57,7 +57,7 @@ final class PageLinks {
         var words = "This link shows you the clusters of this room. It works once, within " + Entrance.VALID.toMinutes()
                 + " minutes. Do not pass it on.";
         return notifier.chatAt(incoming.place())
-                .flatMap(chat -> chat.confide(incoming.place(), words, new Sheet.Link("Open the page", url)));
+                .flatMap(chat -> chat.sendPrivateLink(incoming.place(), words, new Sheet.Link("Open the page", url)));
     }
 
     private static Optional<Refusal> no(String why, String instead) {

@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.delivery.RateLimiter;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;

@@ -35,13 +35,13 @@ public interface ChatPort {
     }
 
     /// Returns what currently keeps the bot from receiving messages in this chat, for people who ask elsewhere.
-    default Optional<String> trouble() {
+    default Optional<String> receiveFailure() {
         return Optional.empty();
     }
 
     /// Shows a link to whoever spoke at this place and to nobody else, or does not show it. It never goes through the
     /// outbox. Returns what is left to tell at the place: where the link went, or why it did not. May take seconds.
-    default Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+    default Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
         return Optional.of(new Notice.Refused(new Refusal(
                 "I sent no link.", "This chat cannot show it to you alone.", "Say `page` in another chat.")));
     }
@@ -51,7 +51,7 @@ public interface ChatPort {
 
     /// Returns why the whole plan cannot be read there, as the end of a sentence, or empty if it can. Checked at each
     /// vote, because messages get deleted. May take seconds, so callers must not hold a lock.
-    default Optional<String> unread(RunId run) {
+    default Optional<String> whyPlanUnreadable(RunId run) {
         return showsWhole(run)
                 ? Optional.empty()
                 : Optional.of("its card is on its way, or shows only a part and the rest is on its way");
@@ -97,13 +97,13 @@ public interface ChatPort {
         }
 
         @Override
-        public Optional<String> unread(RunId run) {
-            return here.unread(run);
+        public Optional<String> whyPlanUnreadable(RunId run) {
+            return here.whyPlanUnreadable(run);
         }
 
         @Override
-        public Optional<Notice> confide(Place place, String words, Sheet.Link link) {
-            return here.confide(place, words, link);
+        public Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
+            return here.sendPrivateLink(place, words, link);
         }
 
         @Override

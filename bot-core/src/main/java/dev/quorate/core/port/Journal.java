@@ -38,7 +38,7 @@ public interface Journal {
     List<RunId> runs(ClusterName cluster);
 
     /// The runs whose last event is not Closed, oldest first.
-    List<RunId> open();
+    List<RunId> openRuns();
 
     /// The store cannot be written or read, or its content is invalid.
     final class JournalException extends RuntimeException {

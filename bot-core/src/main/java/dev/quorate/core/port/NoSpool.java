@@ -8,7 +8,7 @@ import java.util.Optional;
 /// For a bot that keeps nothing on a disk.
 final class NoSpool implements Spool {
     @Override
-    public Writing begin(RunId run) {
+    public Writing create(RunId run) {
         return new Counting();
     }
 

@@ -22,11 +22,11 @@ public interface Outbox {
     void put(Instant at, List<Outgoing> outgoing);
 
     /// Returns up to `atMost` of this chat's oldest entries after `number`, in order.
-    List<OutboxEntry> waiting(String chat, long number, int atMost);
+    List<OutboxEntry> pending(String chat, long number, int atMost);
 
     /// Marks these entries as delivered. The same write stores the metadata that the adapter needs later, such as
     /// the id of a posted message. A metadata value replaces the previous value of its key.
-    void delivered(String chat, List<Long> numbers, Map<String, String> metadata);
+    void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata);
 
     /// Drops this chat's oldest entries beyond `atMost`. With many readers, none of them can mark an entry delivered.
     void keepNewest(String chat, int atMost);
@@ -36,5 +36,5 @@ public interface Outbox {
 
     /// Whether this bot is currently the one to deliver the entries; another may have taken over while it was stalled.
     /// Checked before each call to a chat, so it must return immediately and not use the store.
-    boolean isOurs();
+    boolean isLeader();
 }

@@ -12,7 +12,7 @@ public interface Spool {
     Spool NONE = new NoSpool();
 
     /// Opens a new file for this run's host output. Never throws because of the disk.
-    Writing begin(RunId run);
+    Writing create(RunId run);
 
     /// Returns the bytes of a slice, or empty if this bot does not have them intact.
     Optional<InputStream> open(Slice slice);

@@ -63,7 +63,7 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public synchronized List<RunId> open() {
+    public synchronized List<RunId> openRuns() {
         return runs.entrySet().stream()
                 .filter(run -> !(run.getValue().getLast().event() instanceof RunEvent.Closed))
                 .map(Map.Entry::getKey)

@@ -22,7 +22,7 @@ public final class MemoryOutbox implements Outbox {
     }
 
     @Override
-    public synchronized List<OutboxEntry> waiting(String chat, long number, int atMost) {
+    public synchronized List<OutboxEntry> pending(String chat, long number, int atMost) {
         var oldest = new ArrayList<OutboxEntry>();
         // A stream would first count all waiting entries, one by one.
         for (var entry : of(chat).tailMap(number, false).values()) {
@@ -35,7 +35,7 @@ public final class MemoryOutbox implements Outbox {
     }
 
     @Override
-    public synchronized void delivered(String chat, List<Long> numbers, Map<String, String> remembered) {
+    public synchronized void markDelivered(String chat, List<Long> numbers, Map<String, String> remembered) {
         numbers.forEach(of(chat)::remove);
         metadata.computeIfAbsent(chat, _ -> new HashMap<>()).putAll(remembered);
     }
@@ -58,7 +58,7 @@ public final class MemoryOutbox implements Outbox {
     }
 
     @Override
-    public boolean isOurs() {
+    public boolean isLeader() {
         return true;
     }
 }

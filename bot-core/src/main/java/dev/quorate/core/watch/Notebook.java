@@ -33,7 +33,7 @@ public record Notebook(Outbox outbox) {
     void write(Map<String, List<List<String>>> pages) {
         var texts =
                 pages.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, page -> text(page.getValue())));
-        outbox.delivered(OWNER, List.of(), texts);
+        outbox.markDelivered(OWNER, List.of(), texts);
     }
 
     private static String text(List<List<String>> rows) {

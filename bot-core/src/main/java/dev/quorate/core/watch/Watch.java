@@ -55,7 +55,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         }
 
         boolean isLeader() {
-            return around.notebook().outbox().isOurs();
+            return around.notebook().outbox().isLeader();
         }
 
         boolean isCrowded() {

@@ -3,6 +3,7 @@ package dev.quorate.core.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.delivery.channel.ChannelMetadata;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.run.RunId;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Compares the chat with what was written to the outbox: everything must be there, once and in order.
-final class DeliveryAudit {
+public final class DeliveryAudit {
     private final List<Standing> standing;
     private final List<Outgoing> entries;
     private final String what;
@@ -21,7 +22,7 @@ final class DeliveryAudit {
         this.what = what;
     }
 
-    static void of(VirtualDispatcher post, String what) {
+    public static void of(VirtualDispatcher post, String what) {
         assertThat(post.outbox.left())
                 .as("letters that were not delivered, %s", what)
                 .isEmpty();
@@ -43,7 +44,7 @@ final class DeliveryAudit {
 
     private static List<RunId> runs(VirtualDispatcher post) {
         return post.outbox.all().stream()
-                .flatMap(entry -> Threads.run(entry.notice()).stream())
+                .flatMap(entry -> ChannelMetadata.runOf(entry.notice()).stream())
                 .distinct()
                 .toList();
     }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Fate;
 import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.delivery.channel.ChatCaller;
+import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -16,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class DeliveryLoopTest {
+public final class DeliveryLoopTest {
     private final VirtualDispatcher post = new VirtualDispatcher();
     private final Story story = Story.of(post, 1);
 
@@ -166,7 +170,7 @@ final class DeliveryLoopTest {
     @Test
     void old_messages_are_edited_at_a_tenth_of_the_pace_and_take_nothing_from_the_others() {
         var dialect = new PlainDialect();
-        var sender = new Sender<>(
+        var chatCaller = new ChatCaller<>(
                 new DeliveryContext<>(
                         post.chat,
                         post.outbox,
@@ -176,12 +180,12 @@ final class DeliveryLoopTest {
                         _ -> List.of(),
                         post.clock,
                         dialect,
-                        Limits.Shared.of(dialect.limits())),
+                        ChatLimits.SharedLimiters.of(dialect.limits())),
                 "C1");
         var calls = new ArrayList<String>();
         for (var second = 0; second < 100; second += 2) {
             for (var id : List.of(PlainDialect.OLD, "new")) {
-                if (!(sender.update(id, () -> "card", 0, post.clock.now()) instanceof Result.Later)) {
+                if (!(chatCaller.update(id, () -> "card", 0, post.clock.now()) instanceof Result.Later)) {
                     calls.add(id);
                 }
             }
@@ -196,7 +200,7 @@ final class DeliveryLoopTest {
         story.card(0, RunState.WAITING, "c0");
         story.said(10, "too long");
         story.said(20, "line two");
-        post.chat.refuse("too long", new Result.Refused<>("msg_too_long", "", Result.Reach.MESSAGE));
+        post.chat.refuse("too long", new Result.Refused<>("msg_too_long", "", Result.Scope.MESSAGE));
         post.run(Duration.ofMinutes(5));
         assertThat(post.outbox.isEmpty()).isTrue();
         assertThat(texts()).endsWith("line two");
@@ -326,7 +330,7 @@ final class DeliveryLoopTest {
         post.chat.script(called -> called.equals(method) && !left.isEmpty() ? left.removeFirst() : Fate.WELL);
     }
 
-    static Instant after(Duration time) {
+    public static Instant after(Duration time) {
         return VirtualDispatcher.START.plus(time);
     }
 }

@@ -23,8 +23,8 @@ record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable>
     }
 
     @Override
-    public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
-        noting.accept(() -> outbox.delivered(chat, numbers, metadata));
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+        noting.accept(() -> outbox.markDelivered(chat, numbers, metadata));
     }
 
     @Override
@@ -33,8 +33,8 @@ record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable>
     }
 
     @Override
-    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
-        return outbox.waiting(chat, number, atMost);
+    public List<OutboxEntry> pending(String chat, long number, int atMost) {
+        return outbox.pending(chat, number, atMost);
     }
 
     @Override
@@ -43,7 +43,7 @@ record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable>
     }
 
     @Override
-    public boolean isOurs() {
-        return outbox.isOurs();
+    public boolean isLeader() {
+        return outbox.isLeader();
     }
 }

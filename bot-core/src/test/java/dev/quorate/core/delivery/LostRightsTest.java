@@ -2,6 +2,7 @@ package dev.quorate.core.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.delivery.chat.Result;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,9 +11,9 @@ import org.junit.jupiter.api.Test;
 final class LostRightsTest {
     private static final Duration BEFORE = Duration.ofSeconds(1);
     private static final Result.Refused<String> REVOKED =
-            new Result.Refused<>("token_revoked", "Install the app again.", Result.Reach.ACCOUNT);
+            new Result.Refused<>("token_revoked", "Install the app again.", Result.Scope.ACCOUNT);
     private static final Result.Refused<String> REMOVED =
-            new Result.Refused<>("not_in_channel", "Invite the bot.", Result.Reach.CHANNEL);
+            new Result.Refused<>("not_in_channel", "Invite the bot.", Result.Scope.CHANNEL);
 
     private final VirtualDispatcher post = new VirtualDispatcher();
     private final Story here = Story.of(post, 1);

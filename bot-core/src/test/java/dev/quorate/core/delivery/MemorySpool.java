@@ -35,7 +35,7 @@ final class MemorySpool implements Spool {
     }
 
     @Override
-    public Writing begin(RunId run) {
+    public Writing create(RunId run) {
         throw new UnsupportedOperationException("tests put slices here themselves");
     }
 

@@ -1,13 +1,15 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.delivery.Limits.Rate;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatLimits.Rate;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /// A chat whose places say what they are: `chat:C1` with the thread `top 17.1 alice` or `in 17.1 alice`.
-final class PlainDialect implements Dialect {
+final class PlainDialect implements ChatDialect {
     /// The id of a message whose edits have a limit of their own.
     static final String OLD = "old";
 
@@ -30,8 +32,8 @@ final class PlainDialect implements Dialect {
     }
 
     @Override
-    public Limits limits() {
-        return new Limits(
+    public ChatLimits limits() {
+        return new ChatLimits(
                 new Rate(Duration.ofMillis(1_112), 2),
                 new Rate(Duration.ofSeconds(2), 5),
                 new Rate(Duration.ofSeconds(2), 5),
@@ -41,17 +43,17 @@ final class PlainDialect implements Dialect {
     }
 
     @Override
-    public Optional<Asked> asked(Place place) {
+    public Optional<CommandOrigin> originOf(Place place) {
         var part = place.thread().split(" ", -1);
         if (part.length != 3) {
             return Optional.empty();
         }
         var root = Optional.of(part[1]);
-        return Optional.of(new Asked(part[2], root, part[0].equals("in") ? root : Optional.empty()));
+        return Optional.of(new CommandOrigin(part[2], root, part[0].equals("in") ? root : Optional.empty()));
     }
 
     @Override
-    public boolean isOld(String message, Instant now) {
+    public boolean isOldMessage(String message, Instant now) {
         return message.equals(OLD);
     }
 }

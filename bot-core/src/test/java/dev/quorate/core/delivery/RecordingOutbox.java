@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// An outbox that survives its reader, and remembers all that was ever put into it: nothing leaves it twice.
-final class RecordingOutbox implements Outbox {
+public final class RecordingOutbox implements Outbox {
     private static final int EVERYTHING = 1_000_000;
 
     private final Outbox kept;
@@ -25,7 +25,7 @@ final class RecordingOutbox implements Outbox {
     }
 
     /// Sets a hook that runs before and after each write, for example to crash.
-    void mishap(Runnable happens) {
+    public void mishap(Runnable happens) {
         mishap = happens;
     }
 
@@ -35,7 +35,7 @@ final class RecordingOutbox implements Outbox {
     }
 
     @Override
-    public boolean isOurs() {
+    public boolean isLeader() {
         return isOurs;
     }
 
@@ -46,14 +46,14 @@ final class RecordingOutbox implements Outbox {
     }
 
     @Override
-    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
-        return kept.waiting(chat, number, atMost);
+    public List<OutboxEntry> pending(String chat, long number, int atMost) {
+        return kept.pending(chat, number, atMost);
     }
 
     @Override
-    public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
         mishap.run();
-        kept.delivered(chat, numbers, metadata);
+        kept.markDelivered(chat, numbers, metadata);
         numbers.forEach(number -> {
             if (!gone.add(number)) {
                 throw new IllegalStateException("letter " + number + " was delivered twice");
@@ -72,8 +72,8 @@ final class RecordingOutbox implements Outbox {
         return kept.metadata(chat, key);
     }
 
-    boolean isEmpty() {
-        return kept.waiting("chat", 0, 1).isEmpty();
+    public boolean isEmpty() {
+        return kept.pending("chat", 0, 1).isEmpty();
     }
 
     List<Outgoing> all() {
@@ -81,7 +81,7 @@ final class RecordingOutbox implements Outbox {
     }
 
     List<Long> left() {
-        return kept.waiting("chat", 0, EVERYTHING).stream()
+        return kept.pending("chat", 0, EVERYTHING).stream()
                 .map(OutboxEntry::number)
                 .toList();
     }

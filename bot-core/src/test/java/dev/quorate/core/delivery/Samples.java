@@ -38,7 +38,7 @@ public final class Samples {
     private static final MemberId DEAD = new MemberId(0x1609b5a3a078c227L);
     private static final Address HOST = new Address("10.0.1.2");
 
-    static final String PLAN = plan().digest().brief();
+    public static final String PLAN = plan().digest().brief();
 
     private Samples() {}
 

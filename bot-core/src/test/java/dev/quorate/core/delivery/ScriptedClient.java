@@ -1,5 +1,9 @@
 package dev.quorate.core.delivery;
 
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,16 +22,16 @@ import org.jspecify.annotations.Nullable;
 
 /// An in-memory chat. It stores each message with its place, counts calls by its own rules rather than the sender's,
 /// and fails as scripted.
-final class ScriptedClient implements ChatClient<String> {
+public final class ScriptedClient implements ChatClient<String> {
     /// One message as people see it.
-    static final class Standing {
-        final String channel;
-        final Optional<String> thread;
-        final String ts;
-        final Optional<Key> key;
-        final Optional<String> file;
-        final String title;
-        final List<String> texts = new ArrayList<>();
+    public static final class Standing {
+        public final String channel;
+        public final Optional<String> thread;
+        public final String ts;
+        final Optional<MessageKey> key;
+        public final Optional<String> file;
+        public final String title;
+        public final List<String> texts = new ArrayList<>();
         final Instant at;
         final boolean broadcast;
 
@@ -35,7 +39,7 @@ final class ScriptedClient implements ChatClient<String> {
                 String channel,
                 Optional<String> thread,
                 String ts,
-                Optional<Key> key,
+                Optional<MessageKey> key,
                 String text,
                 @Nullable String file,
                 String title,
@@ -52,13 +56,13 @@ final class ScriptedClient implements ChatClient<String> {
             texts.add(text);
         }
 
-        String text() {
+        public String text() {
             return texts.getLast();
         }
     }
 
     /// What happens to a call.
-    enum Fate {
+    public enum Fate {
         WELL,
         TOO_FAST,
         UNREACHED,
@@ -69,11 +73,11 @@ final class ScriptedClient implements ChatClient<String> {
     }
 
     /// The process ended here.
-    static final class Crash extends Error {
+    public static final class Crash extends Error {
         private static final long serialVersionUID = 1;
     }
 
-    interface Script {
+    public interface Script {
         Fate next(String method);
     }
 
@@ -93,12 +97,12 @@ final class ScriptedClient implements ChatClient<String> {
         this.clock = clock;
     }
 
-    void script(Script next) {
+    public void script(Script next) {
         script = next;
     }
 
     /// Refuses everything that contains this text with the given result. A file is matched by its name.
-    void refuse(String text, Result.Refused<String> how) {
+    public void refuse(String text, Result.Refused<String> how) {
         refusals.put(text, how);
     }
 
@@ -108,7 +112,7 @@ final class ScriptedClient implements ChatClient<String> {
     }
 
     /// Accepts files immediately, but shows them only after this pause.
-    void filesAppearAfter(Duration pause) {
+    public void filesAppearAfter(Duration pause) {
         filesAppearAfter = pause;
     }
 
@@ -116,7 +120,7 @@ final class ScriptedClient implements ChatClient<String> {
         standing.remove(message);
     }
 
-    List<Standing> standing() {
+    public List<Standing> standing() {
         return standing;
     }
 
@@ -128,7 +132,7 @@ final class ScriptedClient implements ChatClient<String> {
         return violations;
     }
 
-    int calledInAll() {
+    public int calledInAll() {
         return calledInAll;
     }
 
@@ -162,21 +166,21 @@ final class ScriptedClient implements ChatClient<String> {
                                     one.texts.add(message);
                                     return done(ts);
                                 }))
-                        .orElseGet(() -> new Result.Refused<>("message_not_found", "", Result.Reach.MESSAGE)));
+                        .orElseGet(() -> new Result.Refused<>("message_not_found", "", Result.Scope.MESSAGE)));
     }
 
     @Override
-    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, String message) {
+    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, String message) {
         count("post " + channel, 1, 3);
-        if (refusal(message).orElse(done("")) instanceof Result.Refused<String>(var error, var whatToDo, var reach)) {
-            return new Result.Refused<>(error, whatToDo, reach);
+        if (refusal(message).orElse(done("")) instanceof Result.Refused<String>(var error, var whatToDo, var scope)) {
+            return new Result.Refused<>(error, whatToDo, scope);
         }
         whispers.add(user + ": " + message);
         return new Result.Done<>(true);
     }
 
     @Override
-    public Result<String> upload(Upload file, Body body) {
+    public Result<String> upload(Upload file, FileBody body) {
         count("upload", 60, 100);
         return happening(
                 "upload",
@@ -191,7 +195,7 @@ final class ScriptedClient implements ChatClient<String> {
                                 false))));
     }
 
-    private static String read(Body body) {
+    private static String read(FileBody body) {
         try (var stream = body.open()) {
             var bytes = stream.readAllBytes();
             if (bytes.length != body.length()) {
@@ -204,7 +208,7 @@ final class ScriptedClient implements ChatClient<String> {
     }
 
     @Override
-    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
         count("look", 60, 50);
         var fate = script.next("look");
         return switch (fate) {
@@ -216,7 +220,8 @@ final class ScriptedClient implements ChatClient<String> {
                                         : one.thread.isEmpty() || one.broadcast)
                                 && !one.at.isBefore(since)
                                 && (one.file.isEmpty() || !clock.now().isBefore(one.at.plus(filesAppearAfter))))
-                        .map(one -> new Ours(one.ts, one.key, one.title.isEmpty() ? List.of() : List.of(one.title)))
+                        .map(one ->
+                                new OwnMessage(one.ts, one.key, one.title.isEmpty() ? List.of() : List.of(one.title)))
                         .toList());
             case TOO_FAST -> new Result.Later<>(close("look"));
             case UNREACHED -> new Result.Unreached<>("no route");
@@ -283,7 +288,7 @@ final class ScriptedClient implements ChatClient<String> {
     private String stillExist(
             String channel,
             Optional<String> thread,
-            Optional<Key> key,
+            Optional<MessageKey> key,
             String text,
             @Nullable String file,
             String title,
@@ -299,12 +304,12 @@ final class ScriptedClient implements ChatClient<String> {
     }
 
     @Override
-    public Result<Privately> confide(String channel, String user, Optional<String> thread, String message) {
-        return new Result.Refused<>("no private messages", "Use another chat.", Result.Reach.MESSAGE);
+    public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, String message) {
+        return new Result.Refused<>("no private messages", "Use another chat.", Result.Scope.MESSAGE);
     }
 
     @Override
-    public Optional<String> link(String channel, String id) {
+    public Optional<String> permalink(String channel, String id) {
         return Optional.empty();
     }
 }

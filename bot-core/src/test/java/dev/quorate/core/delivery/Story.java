@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 
 /// A run in a few notices, as the core tells them: a card, lines, the journal of a host, and the end.
-record Story(VirtualDispatcher post, RunId run, Place place) {
-    static Story of(VirtualDispatcher post, int number) {
+public record Story(VirtualDispatcher post, RunId run, Place place) {
+    public static Story of(VirtualDispatcher post, int number) {
         var channel = "C0000000" + number;
         return new Story(
                 post, new RunId("run-" + number), PlainDialect.top(channel, "1700000000.00000" + number, "alice"));
@@ -25,11 +25,11 @@ record Story(VirtualDispatcher post, RunId run, Place place) {
         return place.channel();
     }
 
-    void card(long millis, RunState state, String last) {
+    public void card(long millis, RunState state, String last) {
         post.at(Duration.ofMillis(millis), place, Samples.card(run, state, last));
     }
 
-    void changed(long millis, RunState state, String text) {
+    public void changed(long millis, RunState state, String text) {
         post.at(Duration.ofMillis(millis), place, Samples.changed(run, state, text));
     }
 
@@ -37,7 +37,7 @@ record Story(VirtualDispatcher post, RunId run, Place place) {
         post.at(Duration.ofMillis(millis), place, Samples.step(run, step, state, text));
     }
 
-    void heard(long millis, int step, String... lines) {
+    public void heard(long millis, int step, String... lines) {
         post.at(Duration.ofMillis(millis), place, Samples.journal(run, step, List.of(lines)));
     }
 
@@ -46,7 +46,7 @@ record Story(VirtualDispatcher post, RunId run, Place place) {
     }
 
     /// Plays `steps` steps of two seconds each, starting at `from`. Returns the end time.
-    long whole(long from, int steps) {
+    public long whole(long from, int steps) {
         var at = from;
         card(at, RunState.WAITING, "c0");
         changed(at += 900, RunState.RUNNING, "line " + run + " approved");

@@ -3,6 +3,7 @@ package dev.quorate.core.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /// A proxy in front of the chat rejects what looks like a shell command and passes everything else, or the chat
 /// refuses with an unknown error code.
 final class UnclearRefusalsTest {
-    private static final Result.Refused<String> FORBIDDEN = new Result.Refused<>("http_403", "", Result.Reach.UNCLEAR);
+    private static final Result.Refused<String> FORBIDDEN = new Result.Refused<>("http_403", "", Result.Scope.UNCLEAR);
 
     private final VirtualDispatcher post = new VirtualDispatcher();
     private final Story story = Story.of(post, 1);

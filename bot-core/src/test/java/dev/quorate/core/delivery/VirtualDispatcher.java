@@ -1,6 +1,10 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.delivery.channel.ChannelSender;
+import dev.quorate.core.delivery.channel.DeliveryContext;
+import dev.quorate.core.delivery.channel.NextTurn;
+import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -22,7 +26,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /// A dispatcher and its senders in virtual time. The one that is due first runs next, with no real waiting.
-final class VirtualDispatcher {
+public final class VirtualDispatcher {
     static final Instant START = Samples.AT;
 
     private static final Duration TO_COME_BACK = Duration.ofSeconds(2);
@@ -32,56 +36,56 @@ final class VirtualDispatcher {
 
     private record Due(Instant at, Place place, Notice notice) {}
 
-    final SettableClock clock = new SettableClock(START);
+    public final SettableClock clock = new SettableClock(START);
     private final Clock steady = clock.steady();
-    final ScriptedClient chat = new ScriptedClient(steady);
-    final RecordingOutbox outbox;
-    final Journal journal;
+    public final ScriptedClient chat = new ScriptedClient(steady);
+    public final RecordingOutbox outbox;
+    public final Journal journal;
     private final Spool spool;
-    final PlainRendering rendering = new PlainRendering();
+    public final PlainRendering rendering = new PlainRendering();
     private final Deque<Due> plan = new ArrayDeque<>();
     private final Map<ChannelSender<String>, Instant> turns = new LinkedHashMap<>();
     private Function<Request, List<String>> approvers = _ -> List.of();
-    private Dispatcher<String> dispatcher;
+    private OutboxDispatcher<String> dispatcher;
     private int crashes;
 
-    VirtualDispatcher() {
+    public VirtualDispatcher() {
         this(new MemoryJournal().store());
     }
 
-    VirtualDispatcher(Store store) {
+    public VirtualDispatcher(Store store) {
         outbox = new RecordingOutbox(store.outbox());
         spool = store.spool();
         journal = store.journal();
         dispatcher = restarted();
     }
 
-    void approvers(Function<Request, List<String>> function) {
+    public void approvers(Function<Request, List<String>> function) {
         approvers = function;
         restart();
     }
 
-    void restart() {
+    public void restart() {
         dispatcher = restarted();
     }
 
     /// Sorts what somebody else put into the outbox.
     void collect() {
-        dispatcher.sort();
+        dispatcher.dispatchNew();
         turns.replaceAll((_, _) -> steady.now());
     }
 
     /// Schedules the notice for that time. Times must not decrease.
-    void at(Duration time, Place place, Notice notice) {
+    public void at(Duration time, Place place, Notice notice) {
         plan.addLast(new Due(START.plus(time), place, notice));
     }
 
-    int crashes() {
+    public int crashes() {
         return crashes;
     }
 
     /// Runs until everything is delivered and no sender wants another turn, or until the time limit.
-    void run(Duration atMost) {
+    public void run(Duration atMost) {
         var end = START.plus(atMost);
         while (true) {
             var next = turns.values().stream().min(Instant::compareTo).orElse(NextTurn.NEVER);
@@ -118,7 +122,7 @@ final class VirtualDispatcher {
             }
             outbox.put(at.plus(skew), due);
         }
-        dispatcher.sort();
+        dispatcher.dispatchNew();
         turns.replaceAll((_, _) -> steady.now());
     }
 
@@ -129,21 +133,29 @@ final class VirtualDispatcher {
                 .orElseThrow()
                 .getKey();
         try {
-            turns.put(sender, sender.turn());
+            turns.put(sender, sender.sendNext());
         } catch (JournalException _) {
             turns.put(sender, at.plus(TROUBLE));
         }
     }
 
     /// A new process on the same store.
-    private Dispatcher<String> restarted() {
+    private OutboxDispatcher<String> restarted() {
         turns.clear();
         chat.forgetPauses();
         var dialect = new PlainDialect();
         var shop = new DeliveryContext<>(
-                chat, outbox, journal, spool, rendering, approvers, clock, dialect, Limits.Shared.of(dialect.limits()));
-        var fresh = new Dispatcher<>(shop, sender -> turns.put(sender, steady.now()));
-        fresh.open();
+                chat,
+                outbox,
+                journal,
+                spool,
+                rendering,
+                approvers,
+                clock,
+                dialect,
+                ChatLimits.SharedLimiters.of(dialect.limits()));
+        var fresh = new OutboxDispatcher<>(shop, sender -> turns.put(sender, steady.now()));
+        fresh.dispatchBacklog();
         return fresh;
     }
 }

@@ -71,8 +71,8 @@ final class LedgerTest {
         }
 
         @Override
-        public List<RunId> open() {
-            return now.get().open();
+        public List<RunId> openRuns() {
+            return now.get().openRuns();
         }
     }
 

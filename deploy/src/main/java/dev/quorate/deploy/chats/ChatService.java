@@ -2,8 +2,8 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.port.ChatPort;
@@ -38,7 +38,7 @@ public interface ChatService {
     }
 
     /// Tests the configured settings without posting anything. `rooms` are the IDs of this chat's rooms.
-    List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException;
+    List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException;
 
     /// What a chat needs from the bot.
     ///
@@ -50,8 +50,8 @@ public interface ChatService {
             Function<Progress, Url> via,
             Clock clock,
             Optional<PageAddress> page) {
-        RemoteChat.Needs of(String chat) {
-            return new RemoteChat.Needs(store, request -> approvers.apply(chat, request), via, clock, page);
+        RemoteChat.Dependencies of(String chat) {
+            return new RemoteChat.Dependencies(store, request -> approvers.apply(chat, request), via, clock, page);
         }
     }
 

@@ -5,7 +5,7 @@ import dev.quorate.chat.discord.Settings;
 import dev.quorate.chat.discord.api.SetupCheck;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.inbound.Gateway;
-import dev.quorate.core.delivery.CheckResult;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.CaFile;
@@ -79,7 +79,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     }
 
     @Override
-    public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
         var gateway = gatewayUrl.or(() -> Optional.of(Gateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
         return way.examine(
                 Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),

@@ -3,8 +3,8 @@ package dev.quorate.deploy.chats;
 import dev.quorate.chat.mattermost.Directory;
 import dev.quorate.chat.mattermost.MattermostChat;
 import dev.quorate.chat.mattermost.Settings;
-import dev.quorate.core.delivery.CheckResult;
-import dev.quorate.core.delivery.CheckResult.Grade;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
+import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
@@ -58,18 +58,18 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
     }
 
     @Override
-    public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
         return way.examine(
                 Stream.concat(Stream.of(url), socketUrl.stream()).toList(), network -> channels(rooms, network));
     }
 
-    private List<CheckResult> channels(List<String> rooms, Network network) throws IOException {
+    private List<SetupCheckResult> channels(List<String> rooms, Network network) throws IOException {
         try (var directory = new Directory(settings(network))) {
             return rooms.stream()
                     .map(room -> directory
                             .examine(room)
-                            .map(no -> new CheckResult(Grade.BAD, room + ": " + no.why(), no.instead()))
-                            .orElse(new CheckResult(Grade.GOOD, "the bot is in channel " + room, "")))
+                            .map(no -> new SetupCheckResult(Grade.BAD, room + ": " + no.why(), no.instead()))
+                            .orElse(new SetupCheckResult(Grade.GOOD, "the bot is in channel " + room, "")))
                     .toList();
         }
     }

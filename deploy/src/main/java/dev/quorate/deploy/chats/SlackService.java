@@ -5,7 +5,7 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.SetupCheck;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.inbound.Menus;
-import dev.quorate.core.delivery.CheckResult;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.CaFile;
@@ -131,7 +131,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) i
     }
 
     @Override
-    public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
+    public List<SetupCheckResult> examine(List<String> rooms, Clock clock) throws IOException {
         var appToken = mode instanceof Socket(var file) ? Optional.of(file.as(Token::new)) : Optional.<Token>empty();
         return way.examine(urls(), network -> SetupCheck.of(apiUrl, network, botToken.as(Token::new), appToken, rooms));
     }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.chats;
 
-import dev.quorate.core.delivery.CheckResult;
-import dev.quorate.core.delivery.CheckResult.Grade;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
+import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.deploy.yaml.CaFile;
@@ -19,7 +19,7 @@ record WayOut(Optional<Path> caFile) {
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
     interface Examination {
-        List<CheckResult> over(Network network) throws IOException;
+        List<SetupCheckResult> over(Network network) throws IOException;
     }
 
     static WayOut read(Section chat) {
@@ -32,14 +32,14 @@ record WayOut(Optional<Path> caFile) {
 
     /// Tests the connection to each URL, and then runs the chat's own checks. Those are skipped if the first URL is
     /// blocked, because they would only repeat that less clearly.
-    List<CheckResult> examine(List<String> urls, Examination chat) throws IOException {
+    List<SetupCheckResult> examine(List<String> urls, Examination chat) throws IOException {
         Network network;
         try {
             network = network();
         } catch (Blocked e) {
-            return List.of(new CheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+            return List.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
         }
-        var results = new ArrayList<CheckResult>();
+        var results = new ArrayList<SetupCheckResult>();
         for (var url : urls) {
             var isFirst = url.equals(urls.getFirst());
             var result = tried(network, URI.create(url), isFirst);
@@ -53,7 +53,7 @@ record WayOut(Optional<Path> caFile) {
     }
 
     /// Returns empty for a direct connection that works.
-    private static Optional<CheckResult> tried(Network network, URI url, boolean isApi) {
+    private static Optional<SetupCheckResult> tried(Network network, URI url, boolean isApi) {
         var proxy = network.proxyFor(url);
         if (proxy.isEmpty()
                 && !url.getScheme().equals("https")
@@ -63,11 +63,11 @@ record WayOut(Optional<Path> caFile) {
         var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
         try {
             network.tryOut(url, WITHIN);
-            return proxy.map(it -> new CheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
+            return proxy.map(it -> new SetupCheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
         } catch (Blocked e) {
-            return Optional.of(new CheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+            return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
         } catch (IOException e) {
-            return Optional.of(new CheckResult(
+            return Optional.of(new SetupCheckResult(
                     Grade.BAD,
                     "no answer from " + (isApi ? url.toString() : server)
                             + proxy.map(it -> " through " + it).orElse(" without a proxy") + " ("

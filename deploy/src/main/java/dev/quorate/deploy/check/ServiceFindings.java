@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.delivery.CheckResult;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.config.Configuration;
@@ -40,7 +40,7 @@ final class ServiceFindings {
                 .toList();
     }
 
-    private static CheckLine finding(String what, CheckResult result) {
+    private static CheckLine finding(String what, SetupCheckResult result) {
         return switch (result.grade()) {
             case GOOD -> CheckLine.ok(what);
             case POOR -> CheckLine.warn(what, result.instead());

@@ -50,7 +50,7 @@ final class StoreFindings {
     }
 
     private static CheckLine onRecord(String name, SqlJournal journal) {
-        var open = journal.open().size();
+        var open = journal.openRuns().size();
         return CheckLine.ok(name + ": opens, " + journal.runs().size() + " runs on record, " + open + " open");
     }
 

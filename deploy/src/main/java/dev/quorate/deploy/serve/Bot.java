@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.delivery.Relay;
+import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.incident.Incident;
@@ -152,7 +152,7 @@ final class Bot {
             consoles.forEach(console -> every(
                     TRIM,
                     "old lines for other consoles",
-                    () -> whileLeading(() -> Relay.trim(store.journal().outbox(), console.chat()))));
+                    () -> whileLeading(() -> StandbyRelay.trim(store.journal().outbox(), console.chat()))));
         }
         open(web.whileLeading(site.map(Site::routes).orElse(Routes.NONE)));
         beforeListening.run();
@@ -220,8 +220,8 @@ final class Bot {
                     tenths < TENTHS_TO_CONNECT
                             && !closed
                             && services.stream()
-                                    .anyMatch(
-                                            service -> service.chat().trouble().isPresent());
+                                    .anyMatch(service ->
+                                            service.chat().receiveFailure().isPresent());
                     tenths++) {
                 Thread.sleep(100);
             }
@@ -229,7 +229,7 @@ final class Bot {
             Thread.currentThread().interrupt();
         }
         services.forEach(service -> service.chat()
-                .trouble()
+                .receiveFailure()
                 .ifPresent(why -> LOG.warn("not connected to {} yet: {}", service.title(), why)));
     }
 

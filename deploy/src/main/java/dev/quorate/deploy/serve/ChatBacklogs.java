@@ -29,7 +29,8 @@ final class ChatBacklogs {
         return chats.stream()
                 .map(chat -> {
                     var backlog = counted.getOrDefault(chat.chat(), new Undelivered(0, Optional.empty()));
-                    return new Leader.Chat(chat.chat(), chat.trouble().isEmpty(), backlog.entries(), backlog.oldest());
+                    return new Leader.Chat(
+                            chat.chat(), chat.receiveFailure().isEmpty(), backlog.entries(), backlog.oldest());
                 })
                 .toList();
     }

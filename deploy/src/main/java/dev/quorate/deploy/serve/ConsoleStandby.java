@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.delivery.Relay;
+import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
@@ -31,7 +31,7 @@ final class ConsoleStandby implements AutoCloseable {
     private final ConsoleChat console;
     private final List<String> rooms;
     private final StandbyEngine engine;
-    private final Relay relay;
+    private final StandbyRelay relay;
     private final Supplier<Optional<String>> leader;
     private final Thread looking =
             Thread.ofVirtual().name("what the leader tells").unstarted(this::look);
@@ -50,7 +50,7 @@ final class ConsoleStandby implements AutoCloseable {
         this.console = wiring.chat(settings, grammar::complete);
         this.rooms = wiring.rooms();
         this.engine = new StandbyEngine(console, grammar, store.inbox(), leader, configuration.people(), clock);
-        this.relay = new Relay(store.outbox(), console.chat(), console::show);
+        this.relay = new StandbyRelay(store.outbox(), console.chat(), console::show);
         this.leader = leader;
     }
 
@@ -80,7 +80,7 @@ final class ConsoleStandby implements AutoCloseable {
             return;
         }
         try {
-            if (relay.bring()) {
+            if (relay.showNewEntries()) {
                 say("This console has missed some messages. What is missing here is on record: ask `status`.");
             }
             if (isAway) {

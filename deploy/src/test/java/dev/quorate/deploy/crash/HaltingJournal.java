@@ -58,8 +58,8 @@ final class HaltingJournal implements Journal {
     }
 
     @Override
-    public List<RunId> open() {
-        return journal.open();
+    public List<RunId> openRuns() {
+        return journal.openRuns();
     }
 
     /// `Intended step 5`, `Permitted`.

@@ -6,8 +6,8 @@ import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
@@ -66,7 +66,7 @@ final class DiscordFixture implements ChatFixture {
         chat.start(this::handle);
         Await.until(
                 "the gateway",
-                () -> chat.reach()
+                () -> chat.connectionState()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
         Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
@@ -84,7 +84,7 @@ final class DiscordFixture implements ChatFixture {
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(scene.engine().offers(), scene.engine()::candidates),
-                new RemoteChat.Needs(
+                new RemoteChat.Dependencies(
                         scene.store(), _ -> List.of(), scene.engine()::via, new WallClock(), LinkCounter.PAGE));
     }
 

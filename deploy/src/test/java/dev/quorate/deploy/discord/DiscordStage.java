@@ -8,8 +8,8 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
@@ -66,13 +66,13 @@ final class DiscordStage implements AutoCloseable {
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                new RemoteChat.Needs(store, _ -> List.of(BOB), engine::via, new WallClock()));
+                new RemoteChat.Dependencies(store, _ -> List.of(BOB), engine::via, new WallClock()));
         engine.connect(List.of(chat));
         engine.recover();
         chat.start(decorator.apply(engine));
         Await.until(
                 "the gateway",
-                () -> chat.reach()
+                () -> chat.connectionState()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
         Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
@@ -139,7 +139,7 @@ final class DiscordStage implements AutoCloseable {
     void awaitTold(RunState state) {
         Await.until("the state " + state, () -> progress().state() == state);
         Await.until(
-                "everything told", () -> store.outbox().waiting("discord", 0, 1).isEmpty());
+                "everything told", () -> store.outbox().pending("discord", 0, 1).isEmpty());
     }
 
     /// Approves by the given act, and lets the run take its time.

@@ -82,7 +82,7 @@ final class FaultsTest {
     private void assertTold(OpenPlan plan) {
         Await.until(
                 "everything told",
-                () -> trial.scene().store().outbox().waiting("discord", 0, 1).isEmpty());
+                () -> trial.scene().store().outbox().pending("discord", 0, 1).isEmpty());
         assertThat(changesOfQuorum(plan)).containsExactly("3", "10");
         assertThat(keys(plan)).isNotEmpty().doesNotHaveDuplicates();
         assertThat(FakeDiscord.readsWithoutEmbeds(

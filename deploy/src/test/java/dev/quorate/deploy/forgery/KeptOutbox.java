@@ -20,13 +20,13 @@ public record KeptOutbox(Outbox outbox, List<Outgoing> kept) implements Outbox {
     }
 
     @Override
-    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
-        return outbox.waiting(chat, number, atMost);
+    public List<OutboxEntry> pending(String chat, long number, int atMost) {
+        return outbox.pending(chat, number, atMost);
     }
 
     @Override
-    public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
-        outbox.delivered(chat, numbers, metadata);
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+        outbox.markDelivered(chat, numbers, metadata);
     }
 
     @Override
@@ -40,7 +40,7 @@ public record KeptOutbox(Outbox outbox, List<Outgoing> kept) implements Outbox {
     }
 
     @Override
-    public boolean isOurs() {
-        return outbox.isOurs();
+    public boolean isLeader() {
+        return outbox.isLeader();
     }
 }

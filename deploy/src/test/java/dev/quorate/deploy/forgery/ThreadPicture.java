@@ -181,7 +181,7 @@ public final class ThreadPicture {
     public static void awaitLines(Store store, String chat) {
         Await.until(
                 "the lines",
-                () -> store.outbox().waiting(chat, 0, 1_000).stream()
+                () -> store.outbox().pending(chat, 0, 1_000).stream()
                         .map(entry -> entry.outgoing().notice())
                         .noneMatch(
                                 notice -> notice instanceof Notice.RunChanged || notice instanceof Notice.StepChanged));

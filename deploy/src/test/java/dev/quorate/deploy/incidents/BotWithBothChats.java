@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
@@ -67,7 +67,7 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
                         new dev.quorate.chat.slack.Settings.Mode.Socket(
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
-                new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
+                new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
         discordChat = new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
                         discord.apiUrl(),
@@ -75,7 +75,7 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
+                new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
         start();
     }
 
@@ -106,7 +106,7 @@ final class BotWithBothChats implements AutoCloseable {
         Await.until(
                 "the gateway",
                 () -> discordChat
-                        .reach()
+                        .connectionState()
                         .filter(ConnectionState.Ready.class::isInstance)
                         .isPresent());
         Await.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
@@ -149,8 +149,8 @@ final class BotWithBothChats implements AutoCloseable {
     }
 
     boolean isAllTold() {
-        return store.outbox().waiting("slack", 0, 1).isEmpty()
-                && store.outbox().waiting("discord", 0, 1).isEmpty();
+        return store.outbox().pending("slack", 0, 1).isEmpty()
+                && store.outbox().pending("discord", 0, 1).isEmpty();
     }
 
     @Override

@@ -38,7 +38,7 @@ class MattermostTest {
             Map.of("prod", List.of("mattermost:" + FakeMattermost.id("ops"))));
     private final MattermostChat chat = new MattermostChat(
             server.settings(FakeMattermost.TOKEN),
-            new RemoteChat.Needs(
+            new RemoteChat.Dependencies(
                     scene.store(),
                     _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
                     scene.engine()::via,
@@ -70,7 +70,7 @@ class MattermostTest {
         awaitTold("**Done: replace member");
         Await.until(
                 "everything told",
-                () -> scene.store().outbox().waiting("mattermost", 0, 1).isEmpty());
+                () -> scene.store().outbox().pending("mattermost", 0, 1).isEmpty());
         assertThat(server.files).doesNotHaveDuplicates();
         assertThat(server.told())
                 .as("a post with a file has no text")
@@ -157,7 +157,7 @@ class MattermostTest {
         scene.settle();
         Await.until(
                 "everything told",
-                () -> scene.store().outbox().waiting("mattermost", 0, 1).isEmpty());
+                () -> scene.store().outbox().pending("mattermost", 0, 1).isEmpty());
         assertThat(server.told()).hasSize(1);
     }
 

@@ -277,7 +277,7 @@ final class BackInTimeTest {
                 carolCannotStart(plan, RunState.VOID);
                 assertThat(run().last()).contains("older copy");
                 try (var record = OpenStore.forReading(read.store())) {
-                    assertThat(record.outbox().waiting("console", 0, 100))
+                    assertThat(record.outbox().pending("console", 0, 100))
                             .anyMatch(entry -> entry.outgoing().notice().text().startsWith(WENT_BACK));
                 }
                 stop();

@@ -61,7 +61,7 @@ final class ForgedVoteTest {
 
     /// What other consoles read.
     private static long told(PostgresqlJournal record) {
-        return record.outbox().waiting("console", 0, 1000).stream()
+        return record.outbox().pending("console", 0, 1000).stream()
                 .filter(entry -> entry.outgoing().notice().text().contains("past the bots"))
                 .count();
     }

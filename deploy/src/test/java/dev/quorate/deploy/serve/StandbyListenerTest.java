@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.slack.fake.Delivery;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -167,13 +167,13 @@ final class StandbyListenerTest {
 
     private boolean isShown() {
         return !record.runs().isEmpty()
-                && MessageIndex.in(record.outbox(), "slack")
+                && MessageIndex.of(record.outbox(), "slack")
                         .isShownWhole(record.runs().getFirst());
     }
 
     private String card() {
-        return MessageIndex.in(record.outbox(), "slack")
-                .card(run().request().plan().digest().hex())
+        return MessageIndex.of(record.outbox(), "slack")
+                .findCard(run().request().plan().digest().hex())
                 .orElseThrow()
                 .id();
     }

@@ -45,7 +45,7 @@ final class WitnessTest {
                     .toList();
             assertThat(told).extracting(ScriptedChat.Told::place).containsExactly(new Place("console:audit", ""));
             var line = told.getFirst().notice().text();
-            var outboxEntries = journal.store().outbox().waiting("slack", 0, 100);
+            var outboxEntries = journal.store().outbox().pending("slack", 0, 100);
             assertThat(outboxEntries)
                     .extracting(OutboxEntry::outgoing)
                     .extracting(outboxEntry ->
@@ -56,7 +56,7 @@ final class WitnessTest {
 
             var parts = LINE.matcher(line);
             assertThat(parts.matches()).isTrue();
-            assertThat(journal.open()).isEmpty();
+            assertThat(journal.openRuns()).isEmpty();
             assertThat(parts.group(2)).isEqualTo(journal.runs().getFirst().value());
             assertThat(journal.verify(Checkpoint.of(parts.group(1)))).isInstanceOf(Verification.Whole.class);
             assertThat(journal.verify(Optional.of(new Checkpoint(2, "0".repeat(32)))))

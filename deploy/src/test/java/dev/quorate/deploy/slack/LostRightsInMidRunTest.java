@@ -61,7 +61,7 @@ final class LostRightsInMidRunTest {
                 .filteredOn(Notice.StepChanged.class::isInstance)
                 .isNotEmpty();
         assertThat(stage.slack().transcript(SlackFixture.OPS, plan.root())).doesNotContain("done: ");
-        assertThat(stage.scene().store().outbox().waiting("slack", 0, 100))
+        assertThat(stage.scene().store().outbox().pending("slack", 0, 100))
                 .as("Slack has it when it can be told again")
                 .isNotEmpty();
     }

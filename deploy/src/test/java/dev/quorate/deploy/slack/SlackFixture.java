@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
@@ -52,7 +52,7 @@ final class SlackFixture implements ChatFixture {
 
         chat = new SlackChat(
                 settings(slack),
-                new RemoteChat.Needs(
+                new RemoteChat.Dependencies(
                         scene.store(),
                         _ -> List.copyOf(called),
                         scene.engine()::via,
@@ -181,7 +181,7 @@ final class SlackFixture implements ChatFixture {
         slack.cutSockets();
         Await.until(
                 "the refusal",
-                () -> chat.reach()
+                () -> chat.connectionState()
                         .filter(ConnectionState.Refused.class::isInstance)
                         .isPresent());
     }

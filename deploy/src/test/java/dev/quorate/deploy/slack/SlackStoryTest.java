@@ -178,7 +178,7 @@ final class SlackStoryTest {
     private void awaitTold() {
         Await.until(
                 "everything told",
-                () -> stage.scene().store().outbox().waiting("slack", 0, 1).isEmpty());
+                () -> stage.scene().store().outbox().pending("slack", 0, 1).isEmpty());
     }
 
     @Test
@@ -186,7 +186,7 @@ final class SlackStoryTest {
         try (var other = FakeSlack.start(new WallClock());
                 var chat = new SlackChat(
                         SlackFixture.settings(other),
-                        new RemoteChat.Needs(
+                        new RemoteChat.Dependencies(
                                 new MemoryJournal().store(),
                                 _ -> List.of(),
                                 stage.scene().engine()::via,

@@ -73,7 +73,7 @@ final class ReleasedCareTest {
     }
 
     private static List<Notice> notices(SqlJournal journal) {
-        return journal.outbox().waiting("slack", 0, 1000).stream()
+        return journal.outbox().pending("slack", 0, 1000).stream()
                 .map(entry -> entry.outgoing().notice())
                 .toList();
     }

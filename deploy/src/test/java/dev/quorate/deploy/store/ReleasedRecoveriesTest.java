@@ -43,7 +43,7 @@ final class ReleasedRecoveriesTest {
                 .anyMatch(entry -> entry.event() instanceof RunEvent.Skipped);
         assertThat(ReleasedStore.newest(journal, "prod-eu").request().plan().steps())
                 .anyMatch(step -> step.after() instanceof RecoveryCheck.Reproducible);
-        assertThat(journal.outbox().waiting("slack", 0, 1000))
+        assertThat(journal.outbox().pending("slack", 0, 1000))
                 .hasSize(90)
                 .map(entry -> entry.outgoing().notice())
                 .noneMatch(Notice.Broken.class::isInstance)

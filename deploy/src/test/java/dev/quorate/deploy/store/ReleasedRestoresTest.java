@@ -51,7 +51,7 @@ final class ReleasedRestoresTest {
                         RunState.DONE,
                         RunState.DONE,
                         RunState.DONE);
-        assertThat(journal.outbox().waiting("slack", 0, 1000))
+        assertThat(journal.outbox().pending("slack", 0, 1000))
                 .hasSize(163)
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);

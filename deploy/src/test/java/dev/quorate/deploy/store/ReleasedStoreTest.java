@@ -79,7 +79,7 @@ final class ReleasedStoreTest {
         assertThat(journal.runs())
                 .hasSize(4)
                 .allSatisfy(run -> assertThat(journal.entries(run)).isNotEmpty());
-        assertThat(journal.outbox().waiting("slack", 0, 1000))
+        assertThat(journal.outbox().pending("slack", 0, 1000))
                 .hasSize(112)
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);

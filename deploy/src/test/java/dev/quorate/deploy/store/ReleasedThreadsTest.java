@@ -80,7 +80,8 @@ final class ReleasedThreadsTest {
             inDiscord.start(engine);
             Await.until(
                     "both chats",
-                    () -> inSlack.trouble().isEmpty() && inDiscord.trouble().isEmpty());
+                    () -> inSlack.receiveFailure().isEmpty()
+                            && inDiscord.receiveFailure().isEmpty());
 
             slack.person(id(BOB, "slack")).clicks(IN_SLACK, card(store, "slack", waiting), "approve");
 
@@ -139,8 +140,8 @@ final class ReleasedThreadsTest {
 
     private static boolean isTold(Store store, Progress run) {
         return run.state() == RunState.DONE
-                && store.outbox().waiting("slack", 0, 1).isEmpty()
-                && store.outbox().waiting("discord", 0, 1).isEmpty();
+                && store.outbox().pending("slack", 0, 1).isEmpty()
+                && store.outbox().pending("discord", 0, 1).isEmpty();
     }
 
     private static List<String> cards(Store store, String chat) {
@@ -176,8 +177,8 @@ final class ReleasedThreadsTest {
         return cluster.watched(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD));
     }
 
-    private RemoteChat.Needs needs(Store store, Engine engine) {
-        return new RemoteChat.Needs(store, _ -> List.of(), engine::via, wall);
+    private RemoteChat.Dependencies needs(Store store, Engine engine) {
+        return new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, wall);
     }
 
     private FakeSlack slack() throws IOException, InterruptedException {
@@ -203,18 +204,18 @@ final class ReleasedThreadsTest {
         return discord;
     }
 
-    private static SlackChat chat(FakeSlack slack, RemoteChat.Needs needs) {
+    private static SlackChat chat(FakeSlack slack, RemoteChat.Dependencies dependencies) {
         var socket = new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN));
-        return new SlackChat(new Settings(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), socket), needs);
+        return new SlackChat(new Settings(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), socket), dependencies);
     }
 
-    private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Needs needs) {
+    private static DiscordChat chat(FakeDiscord discord, Engine engine, RemoteChat.Dependencies dependencies) {
         var token = new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN);
         return new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
                         discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                needs);
+                dependencies);
     }
 
     private Path unpacked(String resource, String name) throws IOException {

@@ -57,7 +57,7 @@ final class StreamingBot {
                 .build();
         var settings = new Settings(
                 api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        slack = new SlackChat(settings, new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
+        slack = new SlackChat(settings, new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), slack));
     }
 
@@ -86,7 +86,7 @@ final class StreamingBot {
         System.out.println("state " + run().state());
         System.out.println("events " + run().sequence());
         System.out.println("took " + cluster.took().toMillis());
-        await(() -> store.outbox().waiting("slack", 0, 1).isEmpty());
+        await(() -> store.outbox().pending("slack", 0, 1).isEmpty());
         var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         System.out.println("cpu " + Duration.ofNanos(system.getProcessCpuTime()).toMillis());
         System.out.println("heap " + peak());

@@ -55,7 +55,7 @@ final class ClockJumpsTest {
             room.clock.set(
                     Duration.between(room.clock.now(), room.clock.steady().now()));
             room.reply("carol", "abort");
-            room.await(() -> room.journal.open().isEmpty());
+            room.await(() -> room.journal.openRuns().isEmpty());
             room.clock.advance(Duration.ofMinutes(1));
             room.reply("bob", "approve " + room.plan());
         }

@@ -55,7 +55,7 @@ final class DeliveriesTest {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
             bot.awaits(RunState.DONE);
-            assertThat(bot.journal.store().outbox().waiting("console", 0, 1)).isEmpty();
+            assertThat(bot.journal.store().outbox().pending("console", 0, 1)).isEmpty();
         }
     }
 

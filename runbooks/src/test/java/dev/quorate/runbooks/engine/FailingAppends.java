@@ -39,7 +39,7 @@ record FailingAppends(Journal journal, Predicate<RunEvent> lost, Predicate<RunEv
     }
 
     @Override
-    public List<RunId> open() {
-        return journal.open();
+    public List<RunId> openRuns() {
+        return journal.openRuns();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.delivery.Relay;
+import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.notice.Notice;
@@ -39,7 +39,8 @@ final class SharedChatTest {
     private final Roster people = RehearsalBot.roster(List.of("unix"), "alice", "bob");
     private final ScriptedChat here = new ScriptedChat("console");
     private final ScriptedChat there = new ScriptedChat("console");
-    private final Relay relay = new Relay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
+    private final StandbyRelay relay =
+            new StandbyRelay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
     private Optional<String> leader = Optional.of("ada");
     private final StandbyEngine standby =
             new StandbyEngine(there, new Grammar(Runbooks.all()), store.inbox(), () -> leader, people, clock);
@@ -78,7 +79,7 @@ final class SharedChatTest {
                 notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE,
                 Await.DEADLINE);
         leading.park(Await.DEADLINE);
-        relay.bring();
+        relay.showNewEntries();
         assertThat(there.told()).containsExactlyInAnyOrderElementsOf(here.told());
         assertThat(there.told())
                 .filteredOn(told -> told.notice() instanceof Notice.CardShown)
@@ -99,7 +100,7 @@ final class SharedChatTest {
         says("alice", "approve " + card.card().request().plan().digest().brief(), "t2");
         leading.handleStoredMessages();
         here.await(Notice.Refused.class::isInstance, Await.DEADLINE);
-        relay.bring();
+        relay.showNewEntries();
         assertThat(there.told())
                 .filteredOn(told -> told.notice() instanceof Notice.VoteCast)
                 .singleElement()
@@ -114,7 +115,7 @@ final class SharedChatTest {
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading = opened();
         leading.handleStoredMessages();
-        relay.bring();
+        relay.showNewEntries();
         assertThat(there.told()).singleElement().satisfies(told -> {
             assertThat(told.place().thread()).isEqualTo("t1");
             assertThat(told.notice().text())
@@ -167,7 +168,7 @@ final class SharedChatTest {
         says("alice", "status", "t1");
         store.inbox().begin(store.inbox().kept().getFirst());
         leading = opened();
-        relay.bring();
+        relay.showNewEntries();
         assertThat(there.told())
                 .singleElement()
                 .satisfies(told -> assertThat(told.notice())

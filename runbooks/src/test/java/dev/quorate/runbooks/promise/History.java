@@ -197,7 +197,8 @@ final class History implements AutoCloseable {
     private void hears(Progress run, String who, String chat, boolean masked, boolean yes, boolean again) {
         spoke = who;
         spokeMasked = masked;
-        var canRead = !chat.equals("slack") || slack.unread(run.run()).isEmpty();
+        var canRead =
+                !chat.equals("slack") || slack.whyPlanUnreadable(run.run()).isEmpty();
         if (masked && !read.allowAs()) {
             return;
         }
@@ -316,7 +317,7 @@ final class History implements AutoCloseable {
         } else {
             slack.shows(run.run());
         }
-        note("slack shows it: " + slack.unread(run.run()).isEmpty());
+        note("slack shows it: " + slack.whyPlanUnreadable(run.run()).isEmpty());
     }
 
     private void sets(Progress run) {
@@ -376,7 +377,7 @@ final class History implements AutoCloseable {
     }
 
     private Optional<Progress> open() {
-        return journal.open().stream()
+        return journal.openRuns().stream()
                 .map(this::progress)
                 .reduce((one, other) -> other.state().underWay() || !one.state().underWay() ? other : one);
     }
@@ -414,7 +415,7 @@ final class History implements AutoCloseable {
 
     private void settles() {
         await(() -> store.inbox().left(machines.clock(machine).now()).isEmpty()
-                && journal.open().stream().noneMatch(run -> progress(run).state() == RunState.RUNNING));
+                && journal.openRuns().stream().noneMatch(run -> progress(run).state() == RunState.RUNNING));
         if (down) {
             down = false;
             if (is(0.8)) {

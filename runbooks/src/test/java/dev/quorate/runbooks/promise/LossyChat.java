@@ -41,7 +41,7 @@ final class LossyChat implements ChatPort.Queued {
     }
 
     @Override
-    public Optional<String> unread(RunId run) {
+    public Optional<String> whyPlanUnreadable(RunId run) {
         return shown.contains(run) && !gone.contains(run)
                 ? Optional.empty()
                 : Optional.of("its card is on its way or was deleted");

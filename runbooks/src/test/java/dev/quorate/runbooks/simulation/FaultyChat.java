@@ -66,10 +66,10 @@ final class FaultyChat implements ChatPort.Queued {
             collect();
             return;
         }
-        for (var outboxEntry : world.memory.outbox().waiting(name, 0, 20)) {
+        for (var outboxEntry : world.memory.outbox().pending(name, 0, 20)) {
             show(outboxEntry);
         }
-        if (!world.memory.outbox().waiting(name, 0, 1).isEmpty()) {
+        if (!world.memory.outbox().pending(name, 0, 1).isEmpty()) {
             collect();
         }
     }
@@ -80,7 +80,7 @@ final class FaultyChat implements ChatPort.Queued {
         }
         last = outboxEntry.number();
         shown.add(outboxEntry.outgoing());
-        world.memory.outbox().delivered(name, List.of(outboxEntry.number()), Map.of());
+        world.memory.outbox().markDelivered(name, List.of(outboxEntry.number()), Map.of());
         if (outboxEntry.outgoing().notice() instanceof Notice.CardShown(var card)) {
             cards.add(card.run());
         }
@@ -111,7 +111,7 @@ final class FaultyChat implements ChatPort.Queued {
     void promisesKept() {
         Set<Outgoing> ours = Collections.newSetFromMap(new IdentityHashMap<>());
         ours.addAll(written);
-        if (!world.memory.outbox().waiting(name, 0, 1).isEmpty()) {
+        if (!world.memory.outbox().pending(name, 0, 1).isEmpty()) {
             throw new InvariantViolation(name + " has letters left that nobody comes for");
         }
         var told = shown.stream().filter(ours::contains).toList();

@@ -75,8 +75,8 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
     }
 
     @Override
-    public List<RunId> open() {
-        return world.memory.journal().open();
+    public List<RunId> openRuns() {
+        return world.memory.journal().openRuns();
     }
 
     @Override

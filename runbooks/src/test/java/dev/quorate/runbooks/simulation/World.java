@@ -143,7 +143,7 @@ final class World {
                         .build());
         truth.begins();
         if (draw.isCrowded()) {
-            restartAudit.begins(memory.journal().open());
+            restartAudit.begins(memory.journal().openRuns());
             time.in(RestartAudit.AT_MOST, () -> {
                 if (made.lives()) {
                     keeps(restartAudit::hasSpoken);

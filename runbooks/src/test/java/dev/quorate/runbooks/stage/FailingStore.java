@@ -122,8 +122,8 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public List<RunId> open() {
-        return store.journal().open();
+    public List<RunId> openRuns() {
+        return store.journal().openRuns();
     }
 
     @Override
@@ -162,13 +162,13 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
-        return store.outbox().waiting(chat, number, atMost);
+    public List<OutboxEntry> pending(String chat, long number, int atMost) {
+        return store.outbox().pending(chat, number, atMost);
     }
 
     @Override
-    public void delivered(String chat, List<Long> numbers, Map<String, String> metadata) {
-        write(() -> store.outbox().delivered(chat, numbers, metadata));
+    public void markDelivered(String chat, List<Long> numbers, Map<String, String> metadata) {
+        write(() -> store.outbox().markDelivered(chat, numbers, metadata));
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public boolean isOurs() {
-        return store.outbox().isOurs();
+    public boolean isLeader() {
+        return store.outbox().isLeader();
     }
 }

@@ -312,7 +312,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
                 ? chat.told().stream()
                         .map(told -> new Outgoing(told.place(), told.notice()))
                         .toList()
-                : journal.store().outbox().waiting(chatName, 0, 10_000).stream()
+                : journal.store().outbox().pending(chatName, 0, 10_000).stream()
                         .map(OutboxEntry::outgoing)
                         .toList();
     }

@@ -103,7 +103,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Sends the link to the one client that asked. The room and its backlog get nothing.
     @Override
-    public Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+    public Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
         var asker =
                 clients.stream().filter(client -> client.began(place.thread())).findFirst();
         asker.ifPresent(client -> client.sendQueue().put(server.answer(place, words + "\n" + link.url())));

@@ -51,7 +51,7 @@ final class ConsoleChatTest {
     @Test
     void a_private_link_reaches_the_asker_and_neither_the_room_nor_its_backlog() throws Exception {
         fixture.on("page", (chat, place) -> {
-            var _ = chat.confide(place, "yours", new Sheet.Link("Open", "http://secret"));
+            var _ = chat.sendPrivateLink(place, "yours", new Sheet.Link("Open", "http://secret"));
             chat.tell(place, new Notice.Answered("end"));
         });
         try (var asker = fixture.rawClient().in("ops");

@@ -11,21 +11,21 @@ import net.dv8tion.jda.api.modals.Modal;
 record ButtonViews(PostedCards cards) implements Forms {
     @Override
     public Optional<Modal> approval(String digest) {
-        return cards.card(digest).map(Modals::approval);
+        return cards.findCard(digest).map(Modals::approval);
     }
 
     @Override
     public Optional<Modal> denial(String digest) {
-        return cards.card(digest).map(Modals::denial);
+        return cards.findCard(digest).map(Modals::denial);
     }
 
     @Override
     public Optional<Modal> abort(String digest) {
-        return cards.card(digest).map(Modals::abort);
+        return cards.findCard(digest).map(Modals::abort);
     }
 
     @Override
     public void show(String digest, DiscordLocation location) {
-        cards.show(digest, location.place());
+        cards.showPlan(digest, location.place());
     }
 }

@@ -11,8 +11,8 @@ import dev.quorate.chat.discord.inbound.Completion;
 import dev.quorate.chat.discord.inbound.DiscordListener;
 import dev.quorate.chat.discord.inbound.Gateway;
 import dev.quorate.core.command.CommandForm;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -38,7 +38,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
         }
     }
 
-    public DiscordChat(Settings settings, Commands commands, Needs bot) {
+    public DiscordChat(Settings settings, Commands commands, Dependencies bot) {
         var breaker = new Breaker(bot.clock());
         var rest = new Rest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
         var tokens = new Tokens(bot.clock());
@@ -57,7 +57,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
                 settings.guilds(),
                 commands.offers(),
                 commands.completion(),
-                prompt(handler),
+                interactionHandler(handler),
                 index,
                 new ButtonViews(cards),
                 tokens,
@@ -71,7 +71,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
     }
 
     @Override
-    public synchronized Optional<ConnectionState> reach() {
+    public synchronized Optional<ConnectionState> connectionState() {
         return gateway.map(Gateway::reach);
     }
 

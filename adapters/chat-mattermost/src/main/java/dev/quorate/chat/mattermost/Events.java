@@ -1,8 +1,8 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Reconnector;
 import java.net.URLEncoder;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps the WebSocket open until the thread is interrupted. After a reconnect the server replays the missed events
 /// that it still has.
-final class Events implements Retry.Loop {
+final class Events implements Reconnector.Loop {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
     /// After this much silence a ping tests the connection, because not every disconnect is reported.
     private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -29,25 +29,25 @@ final class Events implements Retry.Loop {
     private final Rest rest;
     private final Posts posts;
     private final Reactions reactions;
-    private final Retry retry;
+    private final Reconnector reconnector;
     private String connection = "";
     private long next;
     private int failures;
 
-    Events(Rest rest, Posts posts, Retry retry) {
+    Events(Rest rest, Posts posts, Reconnector reconnector) {
         this.rest = rest;
         this.posts = posts;
         reactions = new Reactions(rest, posts.handler());
-        this.retry = retry;
+        this.reconnector = reconnector;
     }
 
     @Override
     public void run() throws InterruptedException {
         while (true) {
-            retry.pause(failures++);
-            var why = listen(retry.untilAllowed(() -> rest.get("users/me")));
+            reconnector.backOff(failures++);
+            var why = listen(reconnector.retryUntilAllowed(() -> rest.get("users/me")));
             LOG.warn("Mattermost's WebSocket {}; connecting again", why);
-            retry.report(new ConnectionState.Connecting("its WebSocket " + why));
+            reconnector.report(new ConnectionState.Connecting("its WebSocket " + why));
         }
     }
 
@@ -67,7 +67,7 @@ final class Events implements Retry.Loop {
             return "does not open (" + e.getCause() + ")";
         }
         try {
-            retry.report(new ConnectionState.Ready("connected"));
+            reconnector.report(new ConnectionState.Ready("connected"));
             while (true) {
                 var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
                 if (frame == null) {

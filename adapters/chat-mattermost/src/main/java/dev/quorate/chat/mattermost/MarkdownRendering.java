@@ -1,8 +1,8 @@
 package dev.quorate.chat.mattermost;
 
 import dev.quorate.core.command.CommandButton;
-import dev.quorate.core.delivery.Rendered;
-import dev.quorate.core.delivery.SheetRendering;
+import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Renders notices as Mattermost Markdown. A card lists the commands to type, because Mattermost does not sign clicks.
-final class MarkdownRendering extends SheetRendering<Message> {
+final class MarkdownRendering extends SheetChatRenderer<Message> {
     /// A post holds 16,383 characters. The rest is for 30 mentions.
     private static final int LONGEST = 14_000;
     /// Reserved for the title, the commands to type and the small print.
@@ -42,7 +42,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
     }
 
     @Override
-    public Message card(Card card) {
+    public Message renderCard(Card card) {
         var link = linkOf(card).map(to -> "\n" + markdown(to)).orElse("");
         return new Message(card(card, view(card), Choices.inWords(card)).markdown() + link, List.of());
     }
@@ -60,7 +60,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
     }
 
     @Override
-    protected Message preview(Card card) {
+    protected Message renderPreview(Card card) {
         return card(card, view(card).asPreview(), Line.of(""));
     }
 
@@ -76,7 +76,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
     }
 
     @Override
-    protected Rendered<Message> sheet(Function<Budget, Sheet> within, boolean silent) {
+    protected RenderedNotice<Message> renderSheet(Function<Budget, Sheet> within, boolean silent) {
         var roomy = rendered(within.apply(new Budget(10_000, 2_800, 2_600)));
         // Markup makes a text up to five times as long, and a sheet has up to four lines.
         return roomy.message().markdown().length() < LONGEST
@@ -84,7 +84,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
                 : rendered(within.apply(new Budget(2_600, 650, 2_600)));
     }
 
-    private static Rendered<Message> rendered(Sheet sheet) {
+    private static RenderedNotice<Message> rendered(Sheet sheet) {
         var columns = sheet.columns().stream()
                 .map(line -> line.plain().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
@@ -94,12 +94,12 @@ final class MarkdownRendering extends SheetRendering<Message> {
         var acks = sheet.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
         var hint = ack.map(_ -> "\nA click on :" + Reactions.EMOJI + ": below says `ack`.");
-        return new Rendered<>(
+        return new RenderedNotice<>(
                 new Message(markdown + hint.orElse("") + link.orElse(""), sheet.calls(), ack), sheet.file());
     }
 
     @Override
-    public Optional<Message> joined(Message first, Message next) {
+    public Optional<Message> tryJoin(Message first, Message next) {
         return Optional.of(first.markdown() + "\n" + next.markdown())
                 .filter(both -> both.length() < LONGEST / 4 && first.calls().isEmpty())
                 .filter(_ -> first.ack().isEmpty() && next.ack().isEmpty())

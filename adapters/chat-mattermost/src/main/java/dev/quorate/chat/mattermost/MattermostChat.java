@@ -1,8 +1,8 @@
 package dev.quorate.chat.mattermost;
 
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -14,9 +14,9 @@ import java.util.Optional;
 public final class MattermostChat extends RemoteChat<Message> {
     private final Rest rest;
     private final Directory directory;
-    private final Retry retry;
+    private final Reconnector reconnector;
 
-    public MattermostChat(Settings settings, Needs bot) {
+    public MattermostChat(Settings settings, Dependencies bot) {
         var rest = new Rest(settings);
         super(
                 new MattermostClient(rest, settings.url()),
@@ -25,18 +25,20 @@ public final class MattermostChat extends RemoteChat<Message> {
                 bot);
         this.rest = rest;
         directory = new Directory(rest);
-        retry = new Retry("Mattermost", clock);
-        retry.report(new ConnectionState.Connecting("not connected yet"));
+        reconnector = new Reconnector("Mattermost", clock);
+        reconnector.report(new ConnectionState.Connecting("not connected yet"));
     }
 
     @Override
-    public Optional<ConnectionState> reach() {
-        return Optional.of(retry.state());
+    public Optional<ConnectionState> connectionState() {
+        return Optional.of(reconnector.state());
     }
 
     /// Returns immediately, since Mattermost may be unreachable.
     public synchronized void start(MessageHandler handler) {
-        retry.start("mattermost-events", new Events(rest, new Posts(prompt(handler)::keep, index), retry));
+        reconnector.start(
+                "mattermost-events",
+                new Events(rest, new Posts(interactionHandler(handler)::handleBlocking, index), reconnector));
         deliveryLoop.start();
     }
 
@@ -52,7 +54,7 @@ public final class MattermostChat extends RemoteChat<Message> {
 
     @Override
     public synchronized void close() {
-        retry.stop(Duration.ZERO);
+        reconnector.stop(Duration.ZERO);
         deliveryLoop.close();
         rest.close();
     }

@@ -2,10 +2,10 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Key;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +20,9 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
     public Result<String> post(Post<Message> post) {
         Result<String> text = new Result.Done<>(post.message().markdown());
         for (var user : post.message().calls()) {
-            text = text.then(soFar -> mention(user).map(name -> soFar + name));
+            text = text.flatMap(soFar -> mention(user).map(name -> soFar + name));
         }
-        return text.then(markdown -> {
+        return text.flatMap(markdown -> {
             var body = draft(post.channel(), post.thread(), markdown);
             body.withObjectProperty("props").putPOJO("quorate_key", post.key());
             var ack = post.message().ack();
@@ -47,36 +47,36 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         var edited = id(rest.send(
                 "PUT", "posts/" + id + "/patch", Rest.JSON.createObjectNode().put("message", message.markdown())));
         // The server answers an edit of a deleted post with a permission error.
-        return edited instanceof Result.Refused<String> no && no.reach() == Result.Reach.UNCLEAR
-                ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Reach.MESSAGE)
+        return edited instanceof Result.Refused<String> no && no.reach() == Result.Scope.UNCLEAR
+                ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Scope.MESSAGE)
                 : edited;
     }
 
     /// Posts publicly. An ephemeral post needs system administrator rights, which the bot should not have.
     @Override
-    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
+    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, Message message) {
         return rest.send("POST", "posts", draft(channel, thread, message.markdown()))
                 .map(_ -> true);
     }
 
     /// All of the message is our own text. So it needs no `unsafe_links`, under which its link could not be clicked.
     @Override
-    public Result<Privately> confide(String channel, String user, Optional<String> thread, Message message) {
+    public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, Message message) {
         return id(rest.get("users/me"))
-                .then(me -> id(rest.send(
+                .flatMap(me -> id(rest.send(
                         "POST",
                         "channels/direct",
                         Rest.JSON.createArrayNode().add(me).add(user))))
-                .then(direct -> rest.send(
+                .flatMap(direct -> rest.send(
                         "POST",
                         "posts",
                         draft(direct, Optional.empty(), message.markdown()).without("props")))
-                .map(_ -> Privately.IN_A_DIRECT_MESSAGE);
+                .map(_ -> SecretDelivery.IN_A_DIRECT_MESSAGE);
     }
 
     @Override
-    public Result<String> upload(Upload file, Body content) {
-        return rest.upload(file.channel(), file.fileName(), content).then(stored -> {
+    public Result<String> upload(Upload file, FileBody content) {
+        return rest.upload(file.channel(), file.fileName(), content).flatMap(stored -> {
             var body = draft(file.channel(), file.thread(), file.comment());
             body.putArray("file_ids").add(stored.at("/file_infos/0/id").asText());
             body.withObjectProperty("props").put("quorate_file", file.title());
@@ -86,9 +86,9 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
 
     /// Reads page by page, because the parameter `since` stops at 1,000 posts and does not say which it left out.
     @Override
-    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
-        return id(rest.get("users/me")).then(me -> {
-            var ours = new ArrayList<Ours>();
+    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
+        return id(rest.get("users/me")).flatMap(me -> {
+            var ours = new ArrayList<OwnMessage>();
             for (var page = 0; page < PAGES; page++) {
                 var read = rest.get("channels/" + channel + "/posts?per_page=" + PAGE + "&page=" + page);
                 if (!(read instanceof Result.Done<JsonNode>(var list))) {
@@ -113,7 +113,7 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
     }
 
     @Override
-    public Optional<String> link(String channel, String id) {
+    public Optional<String> permalink(String channel, String id) {
         return Optional.of(url + "_redirect/pl/" + id);
     }
 
@@ -121,7 +121,7 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
     public Result<Boolean> stillExist(String channel, Optional<String> thread, List<String> ids) {
         for (var id : ids) {
             var found = rest.get("posts/" + id);
-            if (found instanceof Result.Refused<JsonNode> no && no.reach() == Result.Reach.MESSAGE) {
+            if (found instanceof Result.Refused<JsonNode> no && no.reach() == Result.Scope.MESSAGE) {
                 return new Result.Done<>(false);
             }
             if (!(found instanceof Result.Done<JsonNode>)) {
@@ -131,14 +131,14 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
         return new Result.Done<>(true);
     }
 
-    private static Ours ours(JsonNode post) {
+    private static OwnMessage ours(JsonNode post) {
         var props = post.path("props");
         var key = Optional.ofNullable(props.get("quorate_key"))
-                .map(found -> new Key(
+                .map(found -> new MessageKey(
                         found.path("entry").asLong(),
                         found.path("with").valueStream().map(JsonNode::asLong).toList(),
                         found.path("part").asText()));
-        return new Ours(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
+        return new OwnMessage(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
     }
 
     private static ObjectNode draft(String channel, Optional<String> thread, String markdown) {

@@ -1,16 +1,16 @@
 package dev.quorate.chat.mattermost;
 
-import dev.quorate.core.delivery.Dialect;
-import dev.quorate.core.delivery.Limits;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Optional;
 
 /// Mattermost's limits and conventions. The thread of a place is `USER POST ROOT`; a top-level post is its own root.
-final class MattermostDialect implements Dialect {
+final class MattermostDialect implements ChatDialect {
     static final String CHAT = "mattermost";
     /// A server that limits calls allows 10 a second by default. Files may have 50 MB on old servers.
-    private static final Limits.Rate RATE = new Limits.Rate(Duration.ofMillis(700), 5);
+    private static final ChatLimits.Rate RATE = new ChatLimits.Rate(Duration.ofMillis(700), 5);
 
     static Place place(String channel, String user, String post, String root) {
         return new Place(CHAT + ":" + channel, user + " " + post + " " + (root.isEmpty() ? post : root));
@@ -27,17 +27,17 @@ final class MattermostDialect implements Dialect {
     }
 
     @Override
-    public Limits limits() {
-        return new Limits(RATE, RATE, RATE, RATE, 48L << 20, 2_400);
+    public ChatLimits limits() {
+        return new ChatLimits(RATE, RATE, RATE, RATE, 48L << 20, 2_400);
     }
 
     @Override
-    public Optional<Asked> asked(Place place) {
+    public Optional<CommandOrigin> originOf(Place place) {
         var parts = place.thread().split(" ", -1);
         if (!place.chat().equals(CHAT) || parts.length != 3) {
             return Optional.empty();
         }
         var root = Optional.of(parts[2]);
-        return Optional.of(new Asked(parts[0], root, root.filter(id -> !id.equals(parts[1]))));
+        return Optional.of(new CommandOrigin(parts[0], root, root.filter(id -> !id.equals(parts[1]))));
     }
 }

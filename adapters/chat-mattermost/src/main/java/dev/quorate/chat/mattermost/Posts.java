@@ -1,8 +1,8 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.MessageIndex;
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -27,17 +27,17 @@ record Posts(MessageHandler handler, MessageIndex index) {
         var root = post.path("root_id").asText();
         var mention = Pattern.compile(
                         "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])")
-                .matcher(TypedText.plain(post.path("message").asText()));
+                .matcher(TypedText.normalize(post.path("message").asText()));
         var manner = data.path("channel_type").asText().equals("D")
                 ? Incoming.Manner.PRIVATE
                 : mention.find() ? Incoming.Manner.ADDRESSED : Incoming.Manner.OVERHEARD;
         var id = post.path("id").asText();
 
-        if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurs(channel, root))) {
+        if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurThread(channel, root))) {
             handler.handle(new Incoming(
                     new People.Account(MattermostDialect.CHAT, user),
                     MattermostDialect.place(channel, user, id, root),
-                    TypedText.unquoted(mention.replaceFirst("").strip()),
+                    TypedText.unquote(mention.replaceFirst("").strip()),
                     manner,
                     Optional.of("msg/" + id)));
         }

@@ -1,7 +1,7 @@
 package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;

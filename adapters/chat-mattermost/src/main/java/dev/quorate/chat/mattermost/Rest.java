@@ -2,8 +2,8 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -52,7 +52,7 @@ final class Rest implements AutoCloseable {
                 PATIENCE);
     }
 
-    Result<JsonNode> upload(String channel, String name, Body body) {
+    Result<JsonNode> upload(String channel, String name, FileBody body) {
         var bytes = HttpRequest.BodyPublishers.ofInputStream(() -> {
             try {
                 return body.open();
@@ -123,17 +123,17 @@ final class Rest implements AutoCloseable {
         return switch (status) {
             case 401 ->
                 new Result.Refused<>(
-                        error, "Put a valid access token of the bot into the token file.", Result.Reach.ACCOUNT);
+                        error, "Put a valid access token of the bot into the token file.", Result.Scope.ACCOUNT);
             case 403 ->
                 new Result.Refused<>(
                         error,
                         "Unless the post was deleted, add the bot to the team and the channel.",
-                        Result.Reach.UNCLEAR);
+                        Result.Scope.UNCLEAR);
             case 400, 404, 413, 501 ->
                 new Result.Refused<>(
                         error,
                         "Check the URL, the channel's id and the server's limits.",
-                        error.contains("root_id") ? Result.Reach.THREAD : Result.Reach.MESSAGE);
+                        error.contains("root_id") ? Result.Scope.THREAD : Result.Scope.MESSAGE);
             default -> new Result.Unknown<>(error);
         };
     }

@@ -3,7 +3,7 @@ package dev.quorate.chat.mattermost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
-import dev.quorate.core.delivery.Rendering;
+import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.PageAddress;
@@ -24,7 +24,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
             Pattern.compile("(?ms)^```\n.*?^ {0,3}`{3,} *$|\\\\[`*_\\[\\]>#|~+.-]|&#\\d\\d;|`[^`\n]+`(?!`)");
 
     @Override
-    protected Rendering<Message> rendering() {
+    protected ChatRenderer<Message> rendering() {
         return new MarkdownRendering(Optional.empty());
     }
 
@@ -50,7 +50,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
         var report = Report.of(List.of(Report.Row.headline("prod is degraded."), Report.Row.command("diagnose")));
         var incident = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of());
         assertThat(new MarkdownRendering(Optional.of(new PageAddress("https://q.example")))
-                        .line(incident)
+                        .renderNotice(incident)
                         .message()
                         .markdown())
                 .endsWith("`diagnose`\n[Open the cluster's page](https://q.example/clusters/prod)");
@@ -59,7 +59,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
     @Test
     void a_backslash_stands_only_before_signs_that_the_web_client_can_unescape() {
         assertThat(rendering()
-                        .words("UUID=12-ab a<b R&D &lt; $HOME C:\\etc x:y 02:11 *b*")
+                        .renderText("UUID=12-ab a<b R&D &lt; $HOME C:\\etc x:y 02:11 *b*")
                         .markdown())
                 .isEqualTo("UUID=12-ab a&#60;b R&D &#38;lt; &#36;HOME C&#58;&#92;etc x&#58;y 02:11 \\*b\\*");
     }

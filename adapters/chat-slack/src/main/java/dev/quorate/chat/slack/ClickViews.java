@@ -18,7 +18,7 @@ record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
     @Override
     public View denial(String digest) {
         return Modals.denial(
-                cards.card(digest).orElseThrow(() -> new IllegalStateException("no card has this plan: " + digest)),
+                cards.findCard(digest).orElseThrow(() -> new IllegalStateException("no card has this plan: " + digest)),
                 "");
     }
 
@@ -26,7 +26,7 @@ record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
     /// input.
     @Override
     public Optional<View> approval(String digest) {
-        return cards.card(digest).filter(card -> !isClickEnough(card)).map(card -> Modals.approval(card, ""));
+        return cards.findCard(digest).filter(card -> !isClickEnough(card)).map(card -> Modals.approval(card, ""));
     }
 
     private static boolean isClickEnough(Card card) {
@@ -35,11 +35,11 @@ record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
 
     @Override
     public void show(String digest, SlackLocation location) {
-        cards.show(digest, location.place());
+        cards.showPlan(digest, location.place());
     }
 
     @Override
     public void whisper(SlackLocation location, String text) {
-        cards.whisper(location.place(), List.of(text));
+        cards.replyPrivately(location.place(), List.of(text));
     }
 }

@@ -9,8 +9,8 @@ import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.chat.slack.inbound.SlackListener;
 import dev.quorate.chat.slack.inbound.Surfaces;
 import dev.quorate.chat.slack.inbound.Transport;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -24,7 +24,7 @@ public final class SlackChat extends RemoteChat<Message> {
     private final Directory directory;
     private Optional<Transport> transport = Optional.empty();
 
-    public SlackChat(Settings settings, Needs bot) {
+    public SlackChat(Settings settings, Dependencies bot) {
         var api = new WebApi(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
         super(api, new BlockRendering(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
@@ -40,7 +40,7 @@ public final class SlackChat extends RemoteChat<Message> {
 
     /// Like `start`, but only receives. A standby bot uses this, because only the leader sends from the outbox.
     public synchronized void listen(MessageHandler engine, Menus menus) {
-        var handler = prompt(engine);
+        var handler = interactionHandler(engine);
         var shown = new ClickViews(cards);
         var inbound = new SlackListener(
                 api.sdk(),
@@ -62,7 +62,7 @@ public final class SlackChat extends RemoteChat<Message> {
     }
 
     @Override
-    public synchronized Optional<ConnectionState> reach() {
+    public synchronized Optional<ConnectionState> connectionState() {
         return transport.map(Transport::reach);
     }
 

@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -41,7 +41,8 @@ final class HttpChatTest {
                     slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Http(listen, new Token(SECRET)));
             try (var chat = new SlackChat(
                     settings,
-                    new RemoteChat.Needs(store, _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), clock))) {
+                    new RemoteChat.Dependencies(
+                            store, _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), clock))) {
                 chat.start(
                         said -> {
                             store.outbox().put(Instant.now(), List.of(answer(said)));
@@ -50,7 +51,7 @@ final class HttpChatTest {
                         Menus.NONE);
                 Await.until(
                         "ready",
-                        () -> chat.reach()
+                        () -> chat.connectionState()
                                 .filter(ConnectionState.Ready.class::isInstance)
                                 .isPresent());
                 slack.deliverTo(URI.create("http://127.0.0.1:" + listen.getPort()), SECRET);

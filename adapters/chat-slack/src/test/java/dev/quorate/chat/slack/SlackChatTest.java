@@ -55,7 +55,7 @@ final class SlackChatTest {
 
             try (var chat = new SlackChat(
                     settings(slack),
-                    new RemoteChat.Needs(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
+                    new RemoteChat.Dependencies(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
                 chat.start(_ -> {}, Menus.NONE);
                 run(chat);
                 await();
@@ -73,8 +73,8 @@ final class SlackChatTest {
         var busy = new Semaphore(0);
         try (var slack = FakeSlack.start(clock)) {
             slack.channel(CHANNEL, "U024BE7LH");
-            try (var chat =
-                    new SlackChat(settings(slack), new RemoteChat.Needs(store, _ -> List.of(), _ -> VIA, clock))) {
+            try (var chat = new SlackChat(
+                    settings(slack), new RemoteChat.Dependencies(store, _ -> List.of(), _ -> VIA, clock))) {
                 chat.start(_ -> busy.acquireUninterruptibly(), Menus.NONE);
                 var command = slack.person("U024BE7LH").commands(CHANNEL, "health");
 
@@ -167,7 +167,7 @@ final class SlackChatTest {
     private void await() {
         Await.until(
                 "everything told",
-                () -> store.outbox().waiting("slack", 0, 1).isEmpty() && is("picture/" + RUN, "posted"));
+                () -> store.outbox().pending("slack", 0, 1).isEmpty() && is("picture/" + RUN, "posted"));
     }
 
     private boolean is(String key, String value) {

@@ -3,7 +3,7 @@ package dev.quorate.http.monitoring;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.delivery.RateLimiter;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.watch.Alert;

@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.api;
 
-import static dev.quorate.core.delivery.AccountRefusals.no;
+import static dev.quorate.core.delivery.chat.AccountRefusals.refuse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.AccountRefusals;
+import dev.quorate.core.delivery.chat.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -39,42 +39,42 @@ final class AccountEligibility {
     static Optional<Refusal> aboutMember(JsonNode member, String id, Instant now) {
         var user = member.path("user");
         if (!id.equals(user.path("id").asText())) {
-            return no("Discord told me of another account than I asked for.", MEMBER);
+            return refuse("Discord told me of another account than I asked for.", MEMBER);
         }
         if (isSet(user.path("bot")) || isSet(user.path("system")) || isProgram(user)) {
-            return no("This Discord account is a program.", MEMBER);
+            return refuse("This Discord account is a program.", MEMBER);
         }
         if (!member.path("joined_at").isTextual()) {
-            return no("This Discord account was invited and has not joined yet.", MEMBER);
+            return refuse("This Discord account was invited and has not joined yet.", MEMBER);
         }
         if (isSet(member.path("pending"))) {
-            return no("This Discord account has not accepted the rules of the server yet.", MEMBER);
+            return refuse("This Discord account has not accepted the rules of the server yet.", MEMBER);
         }
         if (isAny(member.path("flags"), MEMBER_IS_GUEST)) {
-            return no("This Discord account is a guest.", MEMBER);
+            return refuse("This Discord account is a guest.", MEMBER);
         }
         if (isAny(member.path("flags"), MEMBER_IS_QUARANTINED)) {
-            return no("AutoMod holds this Discord account back.", MEMBER);
+            return refuse("AutoMod holds this Discord account back.", MEMBER);
         }
         if (isTimedOut(member.path("communication_disabled_until"), now)) {
-            return no("This Discord account is timed out.", MEMBER);
+            return refuse("This Discord account is timed out.", MEMBER);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> aboutRoom(JsonNode room, String id, Set<String> guilds) {
         if (!id.equals(room.path("id").asText())) {
-            return no("Discord told me of another channel than I asked for.", ROOM);
+            return refuse("Discord told me of another channel than I asked for.", ROOM);
         }
         var type = room.path("type").asInt(-1);
         if (type == DIRECT || type == GROUP) {
-            return REFUSALS.direct();
+            return REFUSALS.inDirectMessage();
         }
         if (!guilds.contains(room.path("guild_id").asText())) {
-            return no("This channel belongs to a server that the configuration does not name.", ROOM);
+            return refuse("This channel belongs to a server that the configuration does not name.", ROOM);
         }
         if (type != TEXT_CHANNEL) {
-            return no("This is not a text channel.", ROOM);
+            return refuse("This is not a text channel.", ROOM);
         }
         return Optional.empty();
     }
@@ -82,20 +82,20 @@ final class AccountEligibility {
     /// Checks the thread. `room` is the channel that should contain it, and has already passed its check.
     static Optional<Refusal> aboutThread(JsonNode thread, JsonNode room) {
         if (thread.path("type").asInt(-1) == PRIVATE_THREAD) {
-            return no("Nothing is decided in private threads: not everybody here would see it.", ROOM);
+            return refuse("Nothing is decided in private threads: not everybody here would see it.", ROOM);
         }
         if (thread.path("type").asInt(-1) != PUBLIC_THREAD
                 || !thread.path("parent_id").asText().equals(room.path("id").asText())
                 || !thread.path("guild_id")
                         .asText()
                         .equals(room.path("guild_id").asText())) {
-            return no("This thread belongs to another channel.", ROOM);
+            return refuse("This thread belongs to another channel.", ROOM);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> notAMember() {
-        return no("This Discord account is not a member of this server.", MEMBER);
+        return refuse("This Discord account is not a member of this server.", MEMBER);
     }
 
     /// Treats any value that is present and not `false` as set.

@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.Result;
 import java.util.function.Function;
 
 /// Turns Discord's replies into results for the sender, with advice on what a person can do about a refusal.
@@ -21,14 +21,14 @@ final class Advice {
     /// Converts the reply to a call about a single message: its refusal does not block the channel's other messages.
     static <T> Result<T> ofMessage(Reply reply, Function<JsonNode, T> value) {
         Result<T> outcome = of(reply, value);
-        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var reach) && reach == Result.Reach.CHANNEL
-                ? new Result.Refused<>(error, whatToDo, Result.Reach.MESSAGE)
+        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var scope) && scope == Result.Scope.CHANNEL
+                ? new Result.Refused<>(error, whatToDo, Result.Scope.MESSAGE)
                 : outcome;
     }
 
     private static <T> Result<T> refused(Reply.No no) {
         var isAccount = no.status() == 401 || isElsewhere(no);
-        return new Result.Refused<>(error(no), whatToDo(no), isAccount ? Result.Reach.ACCOUNT : reach(no));
+        return new Result.Refused<>(error(no), whatToDo(no), isAccount ? Result.Scope.ACCOUNT : reach(no));
     }
 
     /// Checks whether the reply came from another server, another API version or a proxy. Discord itself has a code
@@ -41,14 +41,14 @@ final class Advice {
         return no.code() == 0 ? "HTTP " + no.status() : no.code() + " " + no.message();
     }
 
-    private static Result.Reach reach(Reply.No no) {
+    private static Result.Scope reach(Reply.No no) {
         return switch (no.code()) {
             case Codes.UNKNOWN_CHANNEL, Codes.MISSING_ACCESS, Codes.MISSING_PERMISSIONS, Codes.CANNOT_MESSAGE_USER ->
-                Result.Reach.CHANNEL;
-            case Codes.THREAD_LOCKED, Codes.THREAD_ARCHIVED, Codes.TOO_MANY_THREADS -> Result.Reach.THREAD;
+                Result.Scope.CHANNEL;
+            case Codes.THREAD_LOCKED, Codes.THREAD_ARCHIVED, Codes.TOO_MANY_THREADS -> Result.Scope.THREAD;
             case Codes.INVALID_FORM, Codes.AUTOMOD_MESSAGE, Codes.AUTOMOD_TITLE, Codes.HARMFUL_LINK ->
-                Result.Reach.MESSAGE;
-            default -> no.status() == 403 ? Result.Reach.UNCLEAR : Result.Reach.MESSAGE;
+                Result.Scope.MESSAGE;
+            default -> no.status() == 403 ? Result.Scope.UNCLEAR : Result.Scope.MESSAGE;
         };
     }
 

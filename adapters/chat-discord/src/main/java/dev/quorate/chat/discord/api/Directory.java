@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.quorate.core.delivery.AccountRefusals.Unanswered;
+import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -49,15 +49,15 @@ public final class Directory {
             People.Account account, Place place, Function<String, Optional<JsonNode>> channels) {
         var channel = DiscordLocation.channel(place);
         if (channel.isEmpty() || !account.chat().equals(DiscordLocation.CHAT) || !DiscordLocation.isId(account.id())) {
-            return AccountEligibility.REFUSALS.notSaidHere();
+            return AccountEligibility.REFUSALS.inUnknownRoom();
         }
         try {
-            var room = channels.apply(channel.get()).orElseThrow(() -> new Unanswered("it knows no such channel"));
+            var room = channels.apply(channel.get()).orElseThrow(() -> new LookupException("it knows no such channel"));
             return AccountEligibility.aboutRoom(room, channel.get(), guilds)
                     .or(() -> aboutThread(place, room, channels))
                     .or(() -> aboutMember(account.id(), room.path("guild_id").asText()));
-        } catch (Unanswered e) {
-            return AccountEligibility.REFUSALS.notLookedUp(e);
+        } catch (LookupException e) {
+            return AccountEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
@@ -96,10 +96,11 @@ public final class Directory {
         return switch (rest.call(call, TIMEOUT)) {
             case Reply.Done(var body) -> Optional.of(body);
             case Reply.No no when no.isAny(notFound) -> Optional.empty();
-            case Reply.No no -> throw new Unanswered("it answered " + Advice.error(no));
-            case Reply.Later(var pause) -> throw new Unanswered("it wants no question for " + pause.toSeconds() + " s");
-            case Reply.Unreached(var why) -> throw new Unanswered(why);
-            case Reply.Unknown(var why) -> throw new Unanswered(why);
+            case Reply.No no -> throw new LookupException("it answered " + Advice.error(no));
+            case Reply.Later(var pause) ->
+                throw new LookupException("it wants no question for " + pause.toSeconds() + " s");
+            case Reply.Unreached(var why) -> throw new LookupException(why);
+            case Reply.Unknown(var why) -> throw new LookupException(why);
         };
     }
 

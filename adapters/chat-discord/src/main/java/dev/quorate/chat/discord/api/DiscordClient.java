@@ -3,9 +3,9 @@ package dev.quorate.chat.discord.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,10 +50,10 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     /// Narrows an account-wide refusal if another call succeeds. One message that a proxy blocks must not hold up the
     /// others forever.
     private <T> Result<T> narrowed(Result<T> outcome) {
-        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var reach)
-                        && reach == Result.Reach.ACCOUNT
+        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var scope)
+                        && scope == Result.Scope.ACCOUNT
                         && rest.call(Call.get("users/@me")) instanceof Reply.Done
-                ? new Result.Refused<>(error, whatToDo, Result.Reach.UNCLEAR)
+                ? new Result.Refused<>(error, whatToDo, Result.Scope.UNCLEAR)
                 : outcome;
     }
 
@@ -73,15 +73,17 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     /// Answers the person's newest interaction in that channel. Without a recent one it posts in public,
     /// without a notification.
     @Override
-    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, MessageCreateData message) {
+    public Result<Boolean> postEphemeral(
+            String channel, String user, Optional<String> thread, MessageCreateData message) {
         return whispered(channel, user, message).orElseGet(() -> publicFallback(channel, user, thread, message));
     }
 
     /// Without a recent interaction it sends a direct message.
     @Override
-    public Result<Privately> confide(String channel, String user, Optional<String> thread, MessageCreateData message) {
+    public Result<SecretDelivery> sendSecret(
+            String channel, String user, Optional<String> thread, MessageCreateData message) {
         return whispered(channel, user, message)
-                .map(result -> result.map(_ -> Privately.IN_THE_CHANNEL))
+                .map(result -> result.map(_ -> SecretDelivery.IN_THE_CHANNEL))
                 .orElseGet(() -> direct(user, message));
     }
 
@@ -98,12 +100,12 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         return Optional.empty();
     }
 
-    private Result<Privately> direct(String user, MessageCreateData message) {
+    private Result<SecretDelivery> direct(String user, MessageCreateData message) {
         var opened = rest.call(Call.post("users/@me/channels", Payloads.object().put("recipient_id", user)));
         return Advice.of(opened, DiscordClient::id)
-                .then(channel -> Advice.of(
+                .flatMap(channel -> Advice.of(
                         rest.call(Call.post(MESSAGES, Payloads.direct(channel, message), channel)),
-                        _ -> Privately.IN_A_DIRECT_MESSAGE));
+                        _ -> SecretDelivery.IN_A_DIRECT_MESSAGE));
     }
 
     private static Call whisper(Tokens.Grant pass, MessageCreateData message) {
@@ -129,10 +131,10 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
 
     /// Uploads a file. A refusal applies only to that file; other messages may pass.
     @Override
-    public Result<String> upload(Upload file, Body body) {
+    public Result<String> upload(Upload file, FileBody body) {
         if (body.length() > FileUpload.LARGEST) {
             return new Result.Refused<>(
-                    "the file has " + body.length() + " bytes", "It is in the record.", Result.Reach.MESSAGE);
+                    "the file has " + body.length() + " bytes", "It is in the record.", Result.Scope.MESSAGE);
         }
         try {
             return upload(file, body, FileUpload.parts(file.fileName(), body));
@@ -141,7 +143,7 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         }
     }
 
-    private Result<String> upload(Upload file, Body body, List<FileUpload.Part> parts) {
+    private Result<String> upload(Upload file, FileBody body, List<FileUpload.Part> parts) {
         var said = threads.say(
                 file.channel(),
                 file.thread(),
@@ -151,13 +153,13 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     }
 
     @Override
-    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
         return reader.since(channel, thread, since);
     }
 
     /// A link names the server, which only the channel tells.
     @Override
-    public Optional<String> link(String channel, String id) {
+    public Optional<String> permalink(String channel, String id) {
         var at = MessageAt.of(id);
         return rest.call(Call.get("channels/{}", channel), TIMEOUT) instanceof Reply.Done(var room)
                 ? Optional.of(room.path("guild_id").asText())

@@ -1,18 +1,18 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.delivery.Dialect;
-import dev.quorate.core.delivery.Limits;
-import dev.quorate.core.delivery.Limits.Rate;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatLimits.Rate;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /// Discord's limits and conventions for sending.
-public final class DiscordDialect implements Dialect {
+public final class DiscordDialect implements ChatDialect {
     /// `Buckets` follows the remaining calls that Discord reports for each route. These rates only make it rare to hit
     /// that limit: about a message a second per channel, and in total far below a bot's 50 calls a second.
-    private static final Limits LIMITS = new Limits(
+    private static final ChatLimits LIMITS = new ChatLimits(
             new Rate(Duration.ofMillis(1_100), 3),
             new Rate(Duration.ofSeconds(1), 5),
             new Rate(Duration.ofMillis(500), 5),
@@ -31,19 +31,19 @@ public final class DiscordDialect implements Dialect {
     }
 
     @Override
-    public Limits limits() {
+    public ChatLimits limits() {
         return LIMITS;
     }
 
     /// An answer goes where the question was asked. Only a card gets a thread of its own.
     @Override
-    public Optional<Asked> asked(Place place) {
+    public Optional<CommandOrigin> originOf(Place place) {
         return DiscordLocation.of(place)
-                .map(location -> new Asked(location.user(), location.thread(), location.thread()));
+                .map(location -> new CommandOrigin(location.user(), location.thread(), location.thread()));
     }
 
     @Override
-    public boolean isOld(String message, Instant now) {
+    public boolean isOldMessage(String message, Instant now) {
         return Long.parseUnsignedLong(MessageAt.of(message).id())
                 < MessageReader.snowflake(now.minus(Duration.ofHours(1)));
     }

@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class FileUpload {
     private FileUpload() {}
 
     /// Streams the file while sending, because large files for several rooms at once would not fit into memory.
-    static RequestBody form(String channel, ChatClient.Upload file, Body from, List<Part> parts) {
+    static RequestBody form(String channel, ChatClient.Upload file, FileBody from, List<Part> parts) {
         var body = Payloads.file(channel, file.title(), file.comment());
         var form = new MultipartBody.Builder().setType(MultipartBody.FORM);
         form.addFormDataPart(
@@ -63,7 +63,7 @@ final class FileUpload {
         return body;
     }
 
-    private static RequestBody streamed(Part part, Body from) {
+    private static RequestBody streamed(Part part, FileBody from) {
         return new RequestBody() {
             @Override
             public MediaType contentType() {
@@ -86,7 +86,7 @@ final class FileUpload {
     }
 
     /// Splits the body. Each part but the last ends after a whole line, unless that line is longer than a part.
-    static List<Part> parts(String name, Body from) throws IOException {
+    static List<Part> parts(String name, FileBody from) throws IOException {
         if (from.length() <= PART) {
             return List.of(new Part(name, 0, from.length()));
         }

@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.api;
 
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.chat.MessageKey;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class HiddenKey {
 
     private HiddenKey() {}
 
-    static String below(String content, Key key) {
+    static String below(String content, MessageKey key) {
         return content + hidden(print(key));
     }
 
@@ -38,7 +38,7 @@ final class HiddenKey {
                 .collect(Collectors.joining());
     }
 
-    private static String print(Key key) {
+    private static String print(MessageKey key) {
         var print = new StringBuilder().append(key.entry());
         for (var more : key.with()) {
             var distance = more - key.entry();
@@ -50,7 +50,7 @@ final class HiddenKey {
     }
 
     /// Returns the key in a message's text, or empty if it has none.
-    static Optional<Key> key(String content) {
+    static Optional<MessageKey> key(String content) {
         var hidden = hiddenIn(content);
         var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : BEGIN + hidden;
         if (!line.startsWith(BEGIN)) {
@@ -67,7 +67,7 @@ final class HiddenKey {
             with.add(outboxEntry + Long.parseLong(words.get(at)));
             at++;
         }
-        return Optional.of(new Key(outboxEntry, with, String.join(" ", words.subList(at, words.size()))));
+        return Optional.of(new MessageKey(outboxEntry, with, String.join(" ", words.subList(at, words.size()))));
     }
 
     /// Returns a nonce of at most 25 characters, the same for the same message and place. It keeps a retry within the

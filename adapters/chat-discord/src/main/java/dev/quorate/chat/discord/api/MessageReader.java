@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class MessageReader {
     }
 
     /// Reads both the thread and the channel. A thread's messages go to the channel if no thread could be created.
-    Result<List<ChatClient.Ours>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.OwnMessage>> since(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me == null) {
             var asked = rest.call(Call.get("users/@me"));
@@ -36,7 +36,7 @@ final class MessageReader {
             me = user.path("id").asText();
             self = me;
         }
-        var ours = new ArrayList<ChatClient.Ours>();
+        var ours = new ArrayList<ChatClient.OwnMessage>();
         if (thread.isPresent()) {
             var reply = pages(thread.get(), thread, since, me, ours);
             if (!(reply instanceof Reply.Done) && !isClosed(reply)) {
@@ -52,11 +52,12 @@ final class MessageReader {
         return reply instanceof Reply.No no && no.status() != 401;
     }
 
-    private static Result<List<ChatClient.Ours>> failed(Reply reply) {
+    private static Result<List<ChatClient.OwnMessage>> failed(Reply reply) {
         return Advice.of(reply, _ -> List.of());
     }
 
-    private Reply pages(String channel, Optional<String> thread, Instant since, String me, List<ChatClient.Ours> ours) {
+    private Reply pages(
+            String channel, Optional<String> thread, Instant since, String me, List<ChatClient.OwnMessage> ours) {
         var after = snowflake(since);
         Reply reply = new Reply.Later(Duration.ZERO);
         for (var page = 0; page < PAGES; page++) {
@@ -80,9 +81,9 @@ final class MessageReader {
         return reply;
     }
 
-    private static ChatClient.Ours ours(Optional<String> thread, JsonNode message) {
+    private static ChatClient.OwnMessage ours(Optional<String> thread, JsonNode message) {
         var content = Payloads.text(message);
-        return new ChatClient.Ours(
+        return new ChatClient.OwnMessage(
                 new MessageAt(thread, message.path("id").asText()).toString(),
                 HiddenKey.key(content),
                 message.path("attachments").isEmpty() ? List.of() : List.of(Payloads.title(content)));

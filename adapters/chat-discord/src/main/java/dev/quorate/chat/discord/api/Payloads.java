@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.chat.MessageKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class Payloads {
 
     private Payloads() {}
 
-    static ObjectNode post(String channel, MessageCreateData message, Key key) {
+    static ObjectNode post(String channel, MessageCreateData message, MessageKey key) {
         var body = whole(message, message.getMentionedUsers());
         if (message.isUsingComponentsV2()) {
             var last = (ObjectNode)

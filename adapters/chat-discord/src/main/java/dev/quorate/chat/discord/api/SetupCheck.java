@@ -2,8 +2,8 @@ package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.quorate.core.delivery.ChatSetupCheck;
-import dev.quorate.core.delivery.CheckResult;
+import dev.quorate.core.delivery.chat.ChatSetupCheck;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class SetupCheck extends ChatSetupCheck {
     /// Runs the checks. May take seconds.
     ///
     /// - `channels`: the ids of the rooms that clusters are bound to
-    public static List<CheckResult> of(
+    public static List<SetupCheckResult> of(
             String apiUrl, Network network, Token token, Set<String> guilds, List<String> channels, Clock clock) {
         try (var rest = new Rest(apiUrl, token, network, new Breaker(clock), clock)) {
             var check = new SetupCheck(rest, apiUrl, Set.copyOf(guilds));
@@ -52,7 +52,7 @@ public final class SetupCheck extends ChatSetupCheck {
         if (us.isEmpty()) {
             return;
         }
-        good("token: we are " + us.get().path("username").asText());
+        reportGood("token: we are " + us.get().path("username").asText());
         application();
         sessions();
         guilds.stream()
@@ -64,14 +64,16 @@ public final class SetupCheck extends ChatSetupCheck {
     private void application() {
         asked("application", Call.get("applications/@me")).ifPresent(app -> {
             if (app.path("interactions_endpoint_url").isTextual()) {
-                bad(
+                reportBad(
                         "application: its interactions go to "
                                 + app.path("interactions_endpoint_url").asText()
                                 + ", and no button would reach the bot",
                         "empty Interactions Endpoint URL in the developer portal");
             }
             if (app.path("bot_public").asBoolean()) {
-                poor("application: anybody may add the bot to a server", "turn off Public Bot in the developer portal");
+                reportPoor(
+                        "application: anybody may add the bot to a server",
+                        "turn off Public Bot in the developer portal");
             }
         });
     }
@@ -82,11 +84,11 @@ public final class SetupCheck extends ChatSetupCheck {
             var limit = gateway.path("session_start_limit");
             var left = limit.path("remaining").asInt();
             if (left < FEW_SESSIONS) {
-                poor(
+                reportPoor(
                         "gateway: only " + left + " of " + limit.path("total").asInt() + " sessions may begin today",
                         "find out what starts the bot so often before you start it again");
             } else {
-                good("gateway: " + left + " sessions may begin today");
+                reportGood("gateway: " + left + " sessions may begin today");
             }
         });
     }
@@ -101,10 +103,10 @@ public final class SetupCheck extends ChatSetupCheck {
         }
         servers.put(guild, server.get());
         selves.put(guild, member.get());
-        good("server " + guild + ": I am in " + server.get().path("name").asText());
+        reportGood("server " + guild + ": I am in " + server.get().path("name").asText());
         if (Permissions.has(
                 Permissions.of(server.get(), member.get(), MissingNode.getInstance()), Permission.ADMINISTRATOR)) {
-            poor(
+            reportPoor(
                     "server " + guild + ": the bot is an administrator",
                     "remove Administrator from its role, so that a stolen token can do less");
         }
@@ -114,7 +116,7 @@ public final class SetupCheck extends ChatSetupCheck {
         asked("room " + channel, Call.get("channels/{}", channel))
                 .ifPresent(room -> AccountEligibility.aboutRoom(room, channel, guilds)
                         .ifPresentOrElse(
-                                doubt -> bad("room " + channel + ": " + doubt.why(), doubt.instead()),
+                                doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
                                 () -> permissions(channel, room)));
     }
 
@@ -130,14 +132,14 @@ public final class SetupCheck extends ChatSetupCheck {
         var missing = missing(may, Permissions.needed());
         var threads = missing(may, Permissions.forThreads());
         if (missing.isEmpty() && threads.isEmpty()) {
-            good(where + ": I have all permissions that I need");
+            reportGood(where + ": I have all permissions that I need");
         }
-        missing.forEach(permission -> bad(
+        missing.forEach(permission -> reportBad(
                 where + ": " + permission.getName() + " is missing, "
                         + Permissions.needed().get(permission),
                 "give it to the bot's role there"));
         if (!threads.isEmpty()) {
-            poor(
+            reportPoor(
                     where + ": " + Permissions.names(threads) + " is missing, runs will be told in the channel itself",
                     "give it to the bot's role there");
         }
@@ -155,12 +157,12 @@ public final class SetupCheck extends ChatSetupCheck {
             case Reply.Done(var body) -> {
                 return Optional.of(body);
             }
-            case Reply.No no -> bad(what + ": Discord says " + Advice.error(no), advice(no));
-            case Reply.Later _ -> bad(what + ": Discord is rate-limiting the bot", "try again in a minute");
+            case Reply.No no -> reportBad(what + ": Discord says " + Advice.error(no), advice(no));
+            case Reply.Later _ -> reportBad(what + ": Discord is rate-limiting the bot", "try again in a minute");
             case Reply.Unreached _ ->
-                bad(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
+                reportBad(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
             case Reply.Unknown(var why) ->
-                bad(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
+                reportBad(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
         }
         return Optional.empty();
     }

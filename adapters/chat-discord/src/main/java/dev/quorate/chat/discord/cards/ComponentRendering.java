@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.delivery.Rendered;
-import dev.quorate.core.delivery.SheetRendering;
+import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
@@ -11,13 +11,13 @@ import java.util.function.Function;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
-public final class ComponentRendering extends SheetRendering<MessageCreateData> {
+public final class ComponentRendering extends SheetChatRenderer<MessageCreateData> {
     public ComponentRendering(Optional<PageAddress> page) {
         super(page);
     }
 
     @Override
-    public MessageCreateData card(Card card) {
+    public MessageCreateData renderCard(Card card) {
         return CardMessage.of(card, linkOf(card));
     }
 
@@ -27,17 +27,17 @@ public final class ComponentRendering extends SheetRendering<MessageCreateData> 
     }
 
     @Override
-    protected MessageCreateData preview(Card card) {
+    protected MessageCreateData renderPreview(Card card) {
         return CardMessage.preview(card);
     }
 
     @Override
-    protected Rendered<MessageCreateData> sheet(Function<Budget, Sheet> sheet, boolean silent) {
+    protected RenderedNotice<MessageCreateData> renderSheet(Function<Budget, Sheet> sheet, boolean silent) {
         return SheetRenderer.rendered(sheet, silent);
     }
 
     @Override
-    public Optional<MessageCreateData> joined(MessageCreateData first, MessageCreateData next) {
+    public Optional<MessageCreateData> tryJoin(MessageCreateData first, MessageCreateData next) {
         return SheetRenderer.joined(first, next);
     }
 }

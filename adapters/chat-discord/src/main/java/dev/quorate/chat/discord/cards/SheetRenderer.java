@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Sheet;
@@ -40,7 +40,7 @@ final class SheetRenderer {
     }
 
     /// Renders with the first budget under which everything fits. If none fits, uses the smallest and cuts lines.
-    static Rendered<MessageCreateData> rendered(Function<Budget, Sheet> sheet, boolean silent) {
+    static RenderedNotice<MessageCreateData> rendered(Function<Budget, Sheet> sheet, boolean silent) {
         var budgets = MessageLimits.sheets();
         for (var budget : budgets) {
             var some = sheet.apply(budget);
@@ -53,7 +53,7 @@ final class SheetRenderer {
         return rendered(sheet.apply(budgets.getLast()), silent);
     }
 
-    private static Rendered<MessageCreateData> rendered(Sheet sheet, boolean silent) {
+    private static RenderedNotice<MessageCreateData> rendered(Sheet sheet, boolean silent) {
         // Only a Discord id (a snowflake) becomes a mention.
         var users =
                 sheet.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
@@ -74,7 +74,7 @@ final class SheetRenderer {
                     .toList()));
         }
         sheet.link().map(SheetRenderer::opening).ifPresent(whole::addComponents);
-        return new Rendered<>(whole.build(), sheet.file());
+        return new RenderedNotice<>(whole.build(), sheet.file());
     }
 
     static ActionRow opening(Sheet.Link link) {

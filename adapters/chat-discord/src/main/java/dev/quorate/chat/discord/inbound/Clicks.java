@@ -4,9 +4,9 @@ import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.cards.Modals;
-import dev.quorate.core.delivery.MessageIndex;
-import dev.quorate.core.delivery.MessageIndex.Posted;
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
+import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -124,7 +124,7 @@ record Clicks(
 
     private static String filled(ModalInteraction form, String input) {
         return Optional.ofNullable(form.getValue(input))
-                .map(value -> TypedText.plain(value.getAsString()).strip())
+                .map(value -> TypedText.normalize(value.getAsString()).strip())
                 .orElse("");
     }
 
@@ -140,12 +140,12 @@ record Clicks(
 
     private boolean isCurrentCard(String digest, Origin.Room room, String message) {
         return messageIndex
-                .cardPressed(digest, clock)
+                .awaitCard(digest, clock)
                 .filter(card -> isThere(card, room, message))
                 .isPresent();
     }
 
-    private static boolean isThere(Posted card, Origin.Room room, String message) {
+    private static boolean isThere(CardLocation card, Origin.Room room, String message) {
         var at = MessageAt.of(card.id());
         return card.channel().equals(room.channel())
                 && at.in(card.channel()).equals(room.within())

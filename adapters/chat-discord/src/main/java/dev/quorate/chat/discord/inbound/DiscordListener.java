@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Tokens;
 import dev.quorate.core.command.CommandForm;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;

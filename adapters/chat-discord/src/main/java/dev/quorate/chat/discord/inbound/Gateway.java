@@ -6,9 +6,9 @@ import dev.quorate.chat.discord.api.DiscordHttp;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.SessionStarts;
 import dev.quorate.chat.discord.api.Token;
-import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.Result;
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Reconnector;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.net.URI;
@@ -62,7 +62,7 @@ public final class Gateway implements AutoCloseable {
     private final Sessions sessions;
     private final EventListener reception;
     private final Clock clock;
-    private final Retry retry;
+    private final Reconnector reconnector;
 
     /// Receives the close code of the latest JDA. Each JDA has its own queue, because one that failed to log in may
     /// report its end when the next is already running.
@@ -74,22 +74,22 @@ public final class Gateway implements AutoCloseable {
         this.reception = reception;
         this.clock = clock;
         sessions = new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStarts.left(rest), clock), clock);
-        retry = new Retry("Discord", clock);
+        reconnector = new Reconnector("Discord", clock);
     }
 
     /// Returns immediately, since Discord may be unreachable.
     public void start() {
-        retry.start("discord-gateway", this::keepUp);
+        reconnector.start("discord-gateway", this::keepUp);
     }
 
     public ConnectionState reach() {
-        return retry.state();
+        return reconnector.state();
     }
 
     /// Closes the gateway. A login in progress cannot be canceled; if it finishes later, its session is ended then.
     @Override
     public void close() {
-        retry.stop(TO_CLOSE.plusSeconds(1));
+        reconnector.stop(TO_CLOSE.plusSeconds(1));
     }
 
     private static void end(JDA jda) {
@@ -106,30 +106,30 @@ public final class Gateway implements AutoCloseable {
 
     private void keepUp() throws InterruptedException {
         var tries = 0;
-        while (!retry.isStopped()) {
-            retry.pause(tries);
+        while (!reconnector.isStopped()) {
+            reconnector.backOff(tries);
             var since = clock.elapsed();
-            var session = retry.until(this::begun);
+            var session = reconnector.retryUntilAnswered(this::begun);
             if (session.isEmpty()) {
                 return;
             }
             var code = awaitEnd(session.get());
             var advice = GatewayAdvice.about(code);
             if (advice.isPresent()) {
-                retry.report(new ConnectionState.Refused(advice.get()));
+                reconnector.report(new ConnectionState.Refused(advice.get()));
                 LOG.error("Discord: {}", advice.get());
                 return;
             }
-            retry.report(new ConnectionState.Connecting("the session ended with " + code));
+            reconnector.report(new ConnectionState.Connecting("the session ended with " + code));
             LOG.warn("Discord ended the session with {}; beginning another", code);
-            tries = Retry.countTries(tries, clock.elapsed().minus(since));
+            tries = Reconnector.countTries(tries, clock.elapsed().minus(since));
         }
     }
 
     /// Waits for the session's close code. Ends the session if this gateway is closed, so that it answers nobody.
     private int awaitEnd(JDA session) throws InterruptedException {
         try {
-            if (retry.isStopped()) {
+            if (reconnector.isStopped()) {
                 throw new InterruptedException("closed while logging in");
             }
             return end.take();
@@ -144,7 +144,7 @@ public final class Gateway implements AutoCloseable {
         try {
             return new Result.Done<>(builder(end).build());
         } catch (InvalidTokenException _) {
-            return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN, Result.Reach.ACCOUNT);
+            return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN, Result.Scope.ACCOUNT);
         } catch (RuntimeException e) {
             var cause = e.getCause() == null ? e : e.getCause();
             return new Result.Unreached<>(String.valueOf(cause.getMessage()));
@@ -197,7 +197,7 @@ public final class Gateway implements AutoCloseable {
             case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
             case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
             case SessionDisconnectEvent _ -> {
-                retry.report(new ConnectionState.Connecting("the connection was lost"));
+                reconnector.report(new ConnectionState.Connecting("the connection was lost"));
                 LOG.info("Discord: the connection was lost; connecting again");
             }
             case ShutdownEvent last -> {
@@ -208,7 +208,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void connected(String text) {
-        retry.report(new ConnectionState.Ready(text));
+        reconnector.report(new ConnectionState.Ready(text));
         LOG.info("Discord: {}", text);
     }
 }

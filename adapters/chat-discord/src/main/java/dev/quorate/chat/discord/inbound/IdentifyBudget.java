@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.SessionStarts;
-import dev.quorate.core.delivery.RateLimiter;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Optional;

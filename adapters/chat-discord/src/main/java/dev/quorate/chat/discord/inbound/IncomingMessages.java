@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
-import dev.quorate.core.delivery.PromptHandler;
+import dev.quorate.core.delivery.InteractionHandler;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
@@ -107,7 +107,7 @@ record IncomingMessages(Set<String> guilds, MessageHandler handler) {
         } catch (RuntimeException e) {
             LOG.error("A message of Discord could not be kept", e);
             // The normal path would store the reply first, and Discord does not redeliver a message.
-            message.reply(PromptHandler.NOT_KEPT).mentionRepliedUser(false).queue();
+            message.reply(InteractionHandler.NOT_KEPT).mentionRepliedUser(false).queue();
         }
     }
 }

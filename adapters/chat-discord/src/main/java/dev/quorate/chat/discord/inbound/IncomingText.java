@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.chat.TypedText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +25,6 @@ final class IncomingText {
                         ? ":" + found.group(1) + ":"
                         : "/" + Matcher.quoteReplacement(found.group(2)));
         text = LINK.matcher(text).replaceAll("$1");
-        return TypedText.unquoted(TypedText.plain(text).strip());
+        return TypedText.unquote(TypedText.normalize(text).strip());
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.command.CompletionItem;
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
@@ -57,7 +57,7 @@ record Interactions(
 
     private static Map<String, String> filled(CommandInteractionPayload command) {
         return command.getOptions().stream()
-                .collect(Collectors.toMap(OptionMapping::getName, option -> TypedText.plain(option.getAsString())));
+                .collect(Collectors.toMap(OptionMapping::getName, option -> TypedText.normalize(option.getAsString())));
     }
 
     /// Suggests values only in our rooms, because the names of clusters and members are not for everybody.
@@ -83,7 +83,7 @@ record Interactions(
                         field.kind(),
                         DiscordLocation.CHAT + ":" + room.channel(),
                         cluster,
-                        TypedText.plain(typed.getValue())))
+                        TypedText.normalize(typed.getValue())))
                 .orElse(List.of());
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.inbound;
 
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.port.Clock;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,7 +56,7 @@ final class Sessions implements SessionController {
                     return;
                 }
                 budget.giveBack();
-                clock.pause(Retry.afterTries(tries));
+                clock.pause(Reconnector.backoffAfter(tries));
             }
         } catch (InterruptedException _) {
             LOG.debug("a session is not begun any more");

@@ -3,10 +3,10 @@ package dev.quorate.chat.discord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.core.delivery.ChatClient.Ours;
-import dev.quorate.core.delivery.ChatClient.Post;
-import dev.quorate.core.delivery.Key;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
+import dev.quorate.core.delivery.chat.ChatClient.Post;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class ClientFaultsTest {
     private static final long SEED = 20_261_123;
     private static final Duration BETWEEN = Duration.ofSeconds(3);
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
-    private static final Key CARD = Key.of(1);
+    private static final MessageKey CARD = MessageKey.of(1);
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final Random random = new Random(SEED);
@@ -64,7 +64,7 @@ final class ClientFaultsTest {
         var card = delivered(Optional.empty(), Texts.card("Waiting"), CARD);
         for (var outboxEntry = 2; outboxEntry <= ENTRIES; outboxEntry++) {
             fails();
-            delivered(Optional.of(card), Texts.line("line " + outboxEntry), Key.of(outboxEntry));
+            delivered(Optional.of(card), Texts.line("line " + outboxEntry), MessageKey.of(outboxEntry));
             if (outboxEntry % 10 == 0) {
                 fails();
                 edited(card, Texts.line("step " + outboxEntry));
@@ -73,7 +73,7 @@ final class ClientFaultsTest {
 
         assertThat(lines(card))
                 .isEqualTo(IntStream.rangeClosed(2, ENTRIES)
-                        .mapToObj(outboxEntry -> HiddenKey.below("line " + outboxEntry, Key.of(outboxEntry)))
+                        .mapToObj(outboxEntry -> HiddenKey.below("line " + outboxEntry, MessageKey.of(outboxEntry)))
                         .toList());
         assertThat(discord.messages(ROOM))
                 .singleElement()
@@ -87,7 +87,7 @@ final class ClientFaultsTest {
     @Test
     void an_hour_without_discord_is_an_hour_of_tries_and_then_each_word_once() {
         var card = delivered(Optional.empty(), Texts.card("Waiting"), CARD);
-        var late = Key.of(2);
+        var late = MessageKey.of(2);
         discord.faults().loseAnswers(1);
         assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Result.Done.class);
         for (var minute = 0; minute < 60; minute++) {
@@ -102,9 +102,10 @@ final class ClientFaultsTest {
         discord.faults().unreachable(false);
 
         delivered(Optional.of(card), Texts.line("line 2"), late);
-        delivered(Optional.of(card), Texts.line("line 3"), Key.of(3));
+        delivered(Optional.of(card), Texts.line("line 3"), MessageKey.of(3));
         assertThat(lines(card))
-                .containsExactly(HiddenKey.below("line 2", Key.of(2)), HiddenKey.below("line 3", Key.of(3)));
+                .containsExactly(
+                        HiddenKey.below("line 2", MessageKey.of(2)), HiddenKey.below("line 3", MessageKey.of(3)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -123,7 +124,7 @@ final class ClientFaultsTest {
     }
 
     /// Delivers like the sender: it resolves an unknown outcome before retrying, even in another process.
-    private String delivered(Optional<String> thread, MessageCreateData message, Key key) {
+    private String delivered(Optional<String> thread, MessageCreateData message, MessageKey key) {
         var since = clock.now().minus(A_MINUTE);
         for (var tries = 0; tries < 100; tries++) {
             var outcome = posted(thread, message, key);
@@ -139,7 +140,7 @@ final class ClientFaultsTest {
         throw new AssertionError("not delivered: " + key);
     }
 
-    private Optional<String> found(Optional<String> thread, Key key, Instant since) {
+    private Optional<String> found(Optional<String> thread, MessageKey key, Instant since) {
         unsure++;
         if (random.nextInt(4) == 0) {
             restarts++;
@@ -149,10 +150,10 @@ final class ClientFaultsTest {
         }
         for (var tries = 0; tries < 100; tries++) {
             var read = chatClient.readBack(ROOM, thread, since);
-            if (read instanceof Result.Done<List<Ours>>(var ours)) {
+            if (read instanceof Result.Done<List<OwnMessage>>(var ours)) {
                 return ours.stream()
                         .filter(one -> one.key().filter(key::isSameMessage).isPresent())
-                        .map(Ours::id)
+                        .map(OwnMessage::id)
                         .findFirst();
             }
             waits(read);
@@ -176,7 +177,7 @@ final class ClientFaultsTest {
         clock.advance(outcome instanceof Result.Later<?>(var pause) ? pause : BETWEEN);
     }
 
-    private Result<String> posted(Optional<String> thread, MessageCreateData message, Key key) {
+    private Result<String> posted(Optional<String> thread, MessageCreateData message, MessageKey key) {
         return chatClient.post(new Post<>(ROOM, thread, false, message, key));
     }
 

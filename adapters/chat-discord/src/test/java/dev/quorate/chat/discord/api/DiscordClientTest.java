@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.discord.cards.ComponentRendering;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient.Ours;
-import dev.quorate.core.delivery.ChatClient.Post;
-import dev.quorate.core.delivery.ChatClient.Upload;
-import dev.quorate.core.delivery.Key;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
+import dev.quorate.core.delivery.chat.ChatClient.Post;
+import dev.quorate.core.delivery.chat.ChatClient.Upload;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.notice.Notice;
@@ -82,7 +82,10 @@ final class DiscordClientTest {
                         .asInt())
                 .isEqualTo(1_440);
         assertThat(words(card))
-                .containsExactly("", HiddenKey.below("step 1", Key.of(813)), HiddenKey.below("step 2", Key.of(814)));
+                .containsExactly(
+                        "",
+                        HiddenKey.below("step 1", MessageKey.of(813)),
+                        HiddenKey.below("step 2", MessageKey.of(814)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -111,7 +114,7 @@ final class DiscordClientTest {
                         .mapToObj(n -> "restart member m" + n)
                         .toList());
         return new ComponentRendering(Optional.empty())
-                .line(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
+                .renderNotice(new Notice.Incident("1", "prod", Notice.Incident.Stage.CHANGED, report, List.of()))
                 .message();
     }
 
@@ -143,7 +146,7 @@ final class DiscordClientTest {
         posted(Optional.of(card), Texts.line("step 3"));
         assertThat(discord.calls()).isEqualTo(calls + 1);
         assertThat(words(ROOM))
-                .endsWith(HiddenKey.below("step 2", Key.of(814)), HiddenKey.below("step 3", Key.of(815)));
+                .endsWith(HiddenKey.below("step 2", MessageKey.of(814)), HiddenKey.below("step 3", MessageKey.of(815)));
     }
 
     @ParameterizedTest
@@ -155,7 +158,7 @@ final class DiscordClientTest {
         var card = posted(Optional.empty(), Texts.card("Running"));
         var line = posted(Optional.of(card), Texts.line("step 1"));
         assertThat(DiscordLocation.isId(line)).isTrue();
-        assertThat(words(ROOM)).endsWith(HiddenKey.below("step 1", Key.of(813)));
+        assertThat(words(ROOM)).endsWith(HiddenKey.below("step 1", MessageKey.of(813)));
         discord.stage().permit(ROOM, missing);
         var next = posted(Optional.empty(), Texts.card("Running"));
         assertThat(posted(Optional.of(next), Texts.line("step 1"))).startsWith(next + "/");
@@ -177,7 +180,7 @@ final class DiscordClientTest {
                 .isTrue();
         assertThat(chatClient.update(ROOM, card, Texts.card("Done")))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.MESSAGE));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.MESSAGE));
     }
 
     @Test
@@ -226,8 +229,8 @@ final class DiscordClientTest {
         var line = posted(Optional.empty(), Texts.line("@everyone"));
         chatClient.update(ROOM, line, Texts.call(ANN));
         posted(Optional.empty(), Texts.call(ANN));
-        chatClient.upload(upload(Optional.empty(), "log"), Body.of(bytes("lines")));
-        chatClient.ephemeral(ROOM, ANN, Optional.empty(), Texts.call(ANN));
+        chatClient.upload(upload(Optional.empty(), "log"), FileBody.of(bytes("lines")));
+        chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.call(ANN));
         var mentions = discord.sent(ROOM).stream()
                 .map(sent -> sent.path("body").path("allowed_mentions"))
                 .toList();
@@ -243,7 +246,7 @@ final class DiscordClientTest {
     @Test
     void a_lost_answer_is_unknown_and_read_back_once() {
         discord.faults().loseAnswers(1);
-        var key = Key.of(812, "call");
+        var key = MessageKey.of(812, "call");
         assertThat(chatClient.post(post(Optional.empty(), Texts.line("once"), key)))
                 .isInstanceOf(Result.Unknown.class);
         assertThat(found(Optional.empty(), key)).hasSize(1);
@@ -256,9 +259,9 @@ final class DiscordClientTest {
     @Test
     void a_failure_before_it_was_applied_is_unknown_and_not_found() {
         discord.faults().serverErrors(1, 502);
-        assertThat(chatClient.post(post(Optional.empty(), Texts.line("never"), Key.of(812))))
+        assertThat(chatClient.post(post(Optional.empty(), Texts.line("never"), MessageKey.of(812))))
                 .isInstanceOf(Result.Unknown.class);
-        assertThat(found(Optional.empty(), Key.of(812))).isEmpty();
+        assertThat(found(Optional.empty(), MessageKey.of(812))).isEmpty();
     }
 
     @Test
@@ -266,10 +269,10 @@ final class DiscordClientTest {
         var card = posted(Optional.empty(), Texts.card("Running"));
         discord.faults().only("POST channels/{channel}/messages/{message}/threads");
         discord.faults().loseAnswers(1);
-        var post = post(Optional.of(card), Texts.line("step 1"), Key.of(900));
+        var post = post(Optional.of(card), Texts.line("step 1"), MessageKey.of(900));
         assertThat(chatClient.post(post)).isInstanceOf(Result.Unreached.class);
         assertThat(chatClient.post(post)).isInstanceOf(Result.Done.class);
-        assertThat(words(card)).endsWith(HiddenKey.below("step 1", Key.of(900)));
+        assertThat(words(card)).endsWith(HiddenKey.below("step 1", MessageKey.of(900)));
     }
 
     @Test
@@ -281,15 +284,16 @@ final class DiscordClientTest {
         rest.close();
         rest = rest();
         chatClient = new DiscordClient(rest, tokens);
-        assertThat(found(Optional.of(card), Key.of(813))).hasSize(1);
-        assertThat(found(Optional.of(card), Key.of(814)))
+        assertThat(found(Optional.of(card), MessageKey.of(813))).hasSize(1);
+        assertThat(found(Optional.of(card), MessageKey.of(814)))
                 .hasSize(1)
-                .allSatisfy(ours -> assertThat(DiscordLocation.isId(ours.id())).isTrue());
+                .allSatisfy(ownMessage ->
+                        assertThat(DiscordLocation.isId(ownMessage.id())).isTrue());
     }
 
     @Test
     void only_what_we_said_ourselves_is_ours_however_much_was_said() {
-        discord.person(ANN).writes(ROOM, HiddenKey.below("me too", Key.of(812)));
+        discord.person(ANN).writes(ROOM, HiddenKey.below("me too", MessageKey.of(812)));
         for (var n = 0; n < 230; n++) {
             discord.person(ANN).writes(ROOM, "noise " + n);
         }
@@ -298,7 +302,7 @@ final class DiscordClientTest {
                 .isInstanceOfSatisfying(
                         Result.Done.class,
                         done -> assertThat((List<?>) done.value()).hasSize(1));
-        assertThat(found(Optional.empty(), Key.of(812))).hasSize(1);
+        assertThat(found(Optional.empty(), MessageKey.of(812))).hasSize(1);
         clock.advance(Duration.ofMinutes(1));
         assertThat(chatClient.readBack(ROOM, Optional.empty(), clock.now())).isEqualTo(new Result.Done<>(List.of()));
     }
@@ -306,9 +310,9 @@ final class DiscordClientTest {
     @Test
     void a_file_has_a_description_and_is_known_again_by_its_title() {
         var picture = new Upload(ROOM, Optional.empty(), "quorum.png", "Quorum: run *7* (812)", "Three voters.", "");
-        assertThat(chatClient.upload(picture, Body.of(new byte[] {1, 2}))).isInstanceOf(Result.Done.class);
+        assertThat(chatClient.upload(picture, FileBody.of(new byte[] {1, 2}))).isInstanceOf(Result.Done.class);
         var log = upload(Optional.empty(), "Journal of etcd2 on 10.0.1.2 (from 813)");
-        assertThat(chatClient.upload(log, Body.of(bytes("one\ntwo\n")))).isInstanceOf(Result.Done.class);
+        assertThat(chatClient.upload(log, FileBody.of(bytes("one\ntwo\n")))).isInstanceOf(Result.Done.class);
         var files = discord.messages(ROOM).stream()
                 .map(message -> message.path("attachments").path(0))
                 .toList();
@@ -328,7 +332,7 @@ final class DiscordClientTest {
     void a_manyfile_is_several_of_whole_lines() {
         var line = "x".repeat(99) + "\n";
         var many = bytes(line.repeat(200_000));
-        assertThat(chatClient.upload(upload(Optional.empty(), "Journal"), Body.of(many)))
+        assertThat(chatClient.upload(upload(Optional.empty(), "Journal"), FileBody.of(many)))
                 .isInstanceOf(Result.Done.class);
         var files = discord.messages(ROOM).getLast().path("attachments");
         assertThat(files).hasSize(3);
@@ -340,7 +344,8 @@ final class DiscordClientTest {
         }
         assertThat(whole).isEqualTo(many.length);
         assertThat(discord.violations()).isEmpty();
-        assertThat(chatClient.upload(upload(Optional.empty(), "Huge"), Body.of(Arrays.copyOf(many, 26 * 1024 * 1024))))
+        assertThat(chatClient.upload(
+                        upload(Optional.empty(), "Huge"), FileBody.of(Arrays.copyOf(many, 26 * 1024 * 1024))))
                 .isInstanceOf(Result.Refused.class);
     }
 
@@ -348,7 +353,7 @@ final class DiscordClientTest {
     @Test
     void a_large_file_is_never_in_memory_as_a_whole() {
         var most = new AtomicInteger();
-        var body = new Body() {
+        var body = new FileBody() {
             @Override
             public long length() {
                 return 20L * 1024 * 1024;
@@ -397,21 +402,21 @@ final class DiscordClientTest {
     @Test
     void a_file_that_may_not_be_attached_stops_nothing_else() {
         discord.stage().forbidSilently(ROOM, Permission.ATTACH_FILES);
-        assertThat(chatClient.upload(upload(Optional.empty(), "Journal"), Body.of(bytes("x"))))
+        assertThat(chatClient.upload(upload(Optional.empty(), "Journal"), FileBody.of(bytes("x"))))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.MESSAGE));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.MESSAGE));
     }
 
     @Test
     void a_whisper_goes_by_the_token_of_the_newest_interaction_for_fourteen_minutes() {
         interacted();
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), Texts.line("psst")))
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.line("psst")))
                 .isEqualTo(done());
         assertThat(discord.whispers(ROOM))
                 .anySatisfy(one -> assertThat(one.path("content").asText()).isEqualTo("psst"));
         assertThat(words(ROOM)).doesNotContain("psst");
         clock.advance(Duration.ofMinutes(14).plusSeconds(1));
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), Texts.line("later")))
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.line("later")))
                 .isEqualTo(done());
         assertThat(words(ROOM)).contains("later");
         assertThat(discord.rings()).isEmpty();
@@ -420,7 +425,7 @@ final class DiscordClientTest {
     @Test
     void a_token_that_discord_does_not_take_is_forgotten_and_the_word_posted_publicly() {
         tokens.keep(DiscordLocation.top(ROOM, "1", ANN), FakeDiscord.APPLICATION, "no-such-token");
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), Texts.line("aloud")))
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.line("aloud")))
                 .isEqualTo(done());
         assertThat(words(ROOM)).contains("aloud");
         assertThat(tokens.newest(ROOM, ANN)).isEmpty();
@@ -431,10 +436,10 @@ final class DiscordClientTest {
         discord.faults().only(POST);
         discord.faults().loseAnswers(1);
         var word = Texts.line("aloud");
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), word)).isInstanceOf(Result.Unknown.class);
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), word)).isEqualTo(done());
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), word)).isInstanceOf(Result.Unknown.class);
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), word)).isEqualTo(done());
         assertThat(words(ROOM)).containsExactly("aloud");
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), word)).isEqualTo(done());
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), word)).isEqualTo(done());
         assertThat(words(ROOM)).containsExactly("aloud", "aloud");
     }
 
@@ -443,49 +448,50 @@ final class DiscordClientTest {
     @ValueSource(ints = {302, 400, 403})
     void what_a_proxy_turns_away_waits(int status) {
         discord.faults().refuse(2, status, 0, "");
-        assertThat(refused().reach()).isEqualTo(Result.Reach.ACCOUNT);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.ACCOUNT);
     }
 
     /// Otherwise the message would block its channel for an hour, and an ephemeral one all channels forever.
     @Test
     void one_message_that_a_proxy_does_not_let_pass_is_not_about_everything() {
         discord.faults().refuse(1, 403, 0, "");
-        assertThat(refused().reach()).isEqualTo(Result.Reach.UNCLEAR);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.UNCLEAR);
         discord.faults().refuse(1, 403, 0, "");
-        assertThat(chatClient.ephemeral(ROOM, ANN, Optional.empty(), Texts.line("psst")))
+        assertThat(chatClient.postEphemeral(ROOM, ANN, Optional.empty(), Texts.line("psst")))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.UNCLEAR));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.UNCLEAR));
     }
 
     @Test
     void a_no_that_discord_did_not_have_yesterday_is_not_about_the_whole_channel() {
         discord.faults().refuse(1, 403, 999_999, "Something new");
-        assertThat(refused().reach()).isEqualTo(Result.Reach.UNCLEAR);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.UNCLEAR);
     }
 
     @Test
     void refusals_say_what_they_are_about_and_what_to_do() {
         discord.faults().revokeToken(true);
-        assertThat(refused().reach()).isEqualTo(Result.Reach.ACCOUNT);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.ACCOUNT);
         assertThat(refused().whatToDo()).contains("token file").doesNotContain(FakeDiscord.TOKEN);
         discord.faults().revokeToken(false);
         discord.stage().forbidSilently(ROOM, Permission.SEND_MESSAGES);
-        assertThat(refused().reach()).isEqualTo(Result.Reach.CHANNEL);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.CHANNEL);
         assertThat(refused().whatToDo()).contains("quorate check");
         discord.stage().permit(ROOM, Permission.SEND_MESSAGES);
         discord.faults().refuse(1, 400, 50_035, "Invalid Form Body");
-        assertThat(refused().reach()).isEqualTo(Result.Reach.MESSAGE);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.MESSAGE);
         discord.faults().refuse(1, 400, 200_000, "Message was blocked by automatic moderation");
         assertThat(refused().whatToDo()).contains("AutoMod");
         discord.faults().refuse(1, 404, 0, "404: Not Found");
         assertThat(refused().whatToDo()).contains("discord.api-url");
         discord.stage().delete(ROOM);
-        assertThat(refused().reach()).isEqualTo(Result.Reach.CHANNEL);
+        assertThat(refused().reach()).isEqualTo(Result.Scope.CHANNEL);
     }
 
     private Result.Refused<?> refused() {
         clock.advance(Duration.ofSeconds(2));
-        return (Result.Refused<?>) chatClient.post(post(Optional.empty(), Texts.line("x"), Key.of(++entryNumber)));
+        return (Result.Refused<?>)
+                chatClient.post(post(Optional.empty(), Texts.line("x"), MessageKey.of(++entryNumber)));
     }
 
     /// Ann clicks on a card, and the bot acknowledges the click.
@@ -510,24 +516,24 @@ final class DiscordClientTest {
         return new Upload(ROOM, thread, "etcd.log", title, "", "");
     }
 
-    private static Post<MessageCreateData> post(Optional<String> thread, MessageCreateData message, Key key) {
+    private static Post<MessageCreateData> post(Optional<String> thread, MessageCreateData message, MessageKey key) {
         return new Post<>(ROOM, thread, false, message, key);
     }
 
     private String posted(Optional<String> thread, MessageCreateData message) {
         clock.advance(Duration.ofSeconds(2));
-        var outcome = chatClient.post(post(thread, message, Key.of(++entryNumber)));
+        var outcome = chatClient.post(post(thread, message, MessageKey.of(++entryNumber)));
         assertThat(outcome).isInstanceOf(Result.Done.class);
         return ((Result.Done<String>) outcome).value();
     }
 
-    private List<Ours> ours(Optional<String> thread) {
+    private List<OwnMessage> ours(Optional<String> thread) {
         var read = chatClient.readBack(ROOM, thread, begun.minusSeconds(60));
         assertThat(read).isInstanceOf(Result.Done.class);
-        return ((Result.Done<List<Ours>>) read).value();
+        return ((Result.Done<List<OwnMessage>>) read).value();
     }
 
-    private List<Ours> found(Optional<String> thread, Key key) {
+    private List<OwnMessage> found(Optional<String> thread, MessageKey key) {
         return ours(thread).stream()
                 .filter(one -> one.key().filter(key::isSameMessage).isPresent())
                 .toList();
@@ -545,8 +551,8 @@ final class DiscordClientTest {
         clock.advance(Duration.ofMinutes(61));
         var fresh = posted(Optional.empty(), Texts.line("new"));
         var dialect = new DiscordDialect();
-        assertThat(dialect.isOld(old, clock.now())).isTrue();
-        assertThat(dialect.isOld(fresh, clock.now())).isFalse();
+        assertThat(dialect.isOldMessage(old, clock.now())).isTrue();
+        assertThat(dialect.isOldMessage(fresh, clock.now())).isFalse();
 
         for (var edit = 0; edit < 50 && discord.violations().isEmpty(); edit++) {
             clock.advance(Duration.ofSeconds(2));

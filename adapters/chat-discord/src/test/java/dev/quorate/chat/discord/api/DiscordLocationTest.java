@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.delivery.Dialect.Asked;
+import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,15 +39,15 @@ final class DiscordLocationTest {
     @Test
     void answers_go_where_it_was_asked_and_cards_into_the_thread_too() {
         var dialect = new DiscordDialect();
-        assertThat(dialect.asked(DiscordLocation.top("42", "31", "80").place()))
-                .contains(new Asked("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.asked(DiscordLocation.command("42", "31", "80").place()))
-                .contains(new Asked("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.asked(DiscordLocation.direct("42", "31", "80").place()))
-                .contains(new Asked("80", Optional.empty(), Optional.empty()));
-        assertThat(dialect.asked(DiscordLocation.thread("42", "31", "80").place()))
-                .contains(new Asked("80", Optional.of("31"), Optional.of("31")));
-        assertThat(dialect.asked(new Place("discord:42", ""))).isEmpty();
+        assertThat(dialect.originOf(DiscordLocation.top("42", "31", "80").place()))
+                .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
+        assertThat(dialect.originOf(DiscordLocation.command("42", "31", "80").place()))
+                .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
+        assertThat(dialect.originOf(DiscordLocation.direct("42", "31", "80").place()))
+                .contains(new CommandOrigin("80", Optional.empty(), Optional.empty()));
+        assertThat(dialect.originOf(DiscordLocation.thread("42", "31", "80").place()))
+                .contains(new CommandOrigin("80", Optional.of("31"), Optional.of("31")));
+        assertThat(dialect.originOf(new Place("discord:42", ""))).isEmpty();
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.chat.MessageKey;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -13,17 +13,18 @@ final class HiddenKeyTest {
     @Test
     void a_key_is_read_as_it_was_printed() {
         var keys = List.of(
-                Key.of(812),
-                Key.of(812, "tail"),
-                new Key(812, List.of(813L, 815L), ""),
-                new Key(812, List.of(811L), "plain"),
-                Key.of(0, "reminder 20261122-021140-7f3a91c2"));
+                MessageKey.of(812),
+                MessageKey.of(812, "tail"),
+                new MessageKey(812, List.of(813L, 815L), ""),
+                new MessageKey(812, List.of(811L), "plain"),
+                MessageKey.of(0, "reminder 20261122-021140-7f3a91c2"));
         for (var key : keys) {
             assertThat(HiddenKey.key(HiddenKey.below("step 1\nof 3", key))).contains(key);
             assertThat(HiddenKey.key(HiddenKey.below("", key))).contains(key);
         }
-        assertThat(HiddenKey.below("done", new Key(812, List.of(813L), "tail"))).matches("done\\p{Cf}+");
-        assertThat(HiddenKey.key("done\n-# no. 812 +1 tail")).contains(new Key(812, List.of(813L), "tail"));
+        assertThat(HiddenKey.below("done", new MessageKey(812, List.of(813L), "tail")))
+                .matches("done\\p{Cf}+");
+        assertThat(HiddenKey.key("done\n-# no. 812 +1 tail")).contains(new MessageKey(812, List.of(813L), "tail"));
     }
 
     @ParameterizedTest
@@ -47,7 +48,7 @@ final class HiddenKeyTest {
     void twelve_entry_numbers_of_a_long_life_fit_below_a_full_message() {
         var with =
                 LongStream.rangeClosed(1, 11).mapToObj(n -> 98_765_432L + 3 * n).toList();
-        var content = HiddenKey.below("x".repeat(1_800), new Key(98_765_432L, with, "plain"));
+        var content = HiddenKey.below("x".repeat(1_800), new MessageKey(98_765_432L, with, "plain"));
         assertThat(content).hasSizeLessThanOrEqualTo(2_000);
     }
 

@@ -157,7 +157,7 @@ final class CardMessageTest {
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = card("waiting");
-        var rendered = new ComponentRendering(Optional.empty()).line(new Notice.PlanPreviewed(card));
+        var rendered = new ComponentRendering(Optional.empty()).renderNotice(new Notice.PlanPreviewed(card));
         Measure.isWithinLimits(rendered.message());
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
-import dev.quorate.core.delivery.Rendering;
+import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
@@ -28,7 +28,7 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
     private static final String BOB = "80351110224678912";
 
     @Override
-    protected Rendering<MessageCreateData> rendering() {
+    protected ChatRenderer<MessageCreateData> rendering() {
         return RENDERING;
     }
 
@@ -53,10 +53,11 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
         var hostile = hostile();
         for (var round = 0; round < ROUNDS; round++) {
             var lines = Stream.generate(hostile).limit(20).toList();
-            isFramed(RENDERING.tail(Scenes.about(8), lines, 20 + round));
-            isFramed(RENDERING.excerpt(Scenes.about(8), lines, lines.size()));
+            isFramed(RENDERING.renderLiveLog(Scenes.about(8), lines, 20 + round));
+            isFramed(RENDERING.renderExcerpt(Scenes.about(8), lines, lines.size()));
             isFramed(RENDERING
-                    .late(List.of(new HostJournal(Scenes.about(8), lines), new HostJournal(Scenes.about(9), lines)))
+                    .renderLateLogs(
+                            List.of(new HostJournal(Scenes.about(8), lines), new HostJournal(Scenes.about(9), lines)))
                     .message());
         }
     }
@@ -70,7 +71,8 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
                 Measure.isWithinLimits(modal);
                 assertThat(Oracle.alive(RenderedJson.of(modal))).isEmpty();
             }
-            for (var call : List.of(RENDERING.call(card, List.of(BOB)), RENDERING.reminder(card, List.of(BOB)))) {
+            for (var call : List.of(
+                    RENDERING.renderMention(card, List.of(BOB)), RENDERING.renderReminder(card, List.of(BOB)))) {
                 Measure.isWithinLimits(call);
                 assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB))).isEmpty();
             }

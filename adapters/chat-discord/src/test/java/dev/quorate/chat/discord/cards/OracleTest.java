@@ -73,7 +73,8 @@ final class OracleTest {
 
     @Test
     void a_mention_is_alive_unless_it_is_meant() {
-        var call = RenderedJson.of(new ComponentRendering(Optional.empty()).call(card(), List.of("80351110224678912")));
+        var call = RenderedJson.of(
+                new ComponentRendering(Optional.empty()).renderMention(card(), List.of("80351110224678912")));
         assertThat(Oracle.alive(call)).hasSize(3);
         assertThat(Oracle.alive(call, Set.of("80351110224678912"))).isEmpty();
     }

@@ -33,7 +33,7 @@ final class ThreadTest {
     @Test
     void each_kind_of_line_is_written_as_its_golden_file_says() {
         var messages = notices().stream()
-                .map(notice -> RENDERING.line(notice).message())
+                .map(notice -> RENDERING.renderNotice(notice).message())
                 .toList();
         messages.forEach(Measure::isWithinLimits);
         RenderedJson.matches("thread", messages);
@@ -51,7 +51,8 @@ final class ThreadTest {
     void a_step_begins_with_what_became_of_it() {
         var line = new Notice.StepChanged(
                 Scenes.RUN, PLAN, Mark.forward(3), Notice.StepState.VERIFIED, "ok  step 3 of 14: member is gone");
-        assertThat(RENDERING.line(line).message().getContent()).isEqualTo("**Verified:** step 3 of 14: member is gone");
+        assertThat(RENDERING.renderNotice(line).message().getContent())
+                .isEqualTo("**Verified:** step 3 of 14: member is gone");
     }
 
     @Test
@@ -62,7 +63,7 @@ final class ThreadTest {
                 case Notice.VoteCast vote -> !vote.counted();
                 default -> false;
             };
-            assertThat(RENDERING.line(notice).message().isSuppressedNotifications())
+            assertThat(RENDERING.renderNotice(notice).message().isSuppressedNotifications())
                     .as(notice.text())
                     .isEqualTo(!wakes);
         }
@@ -72,7 +73,7 @@ final class ThreadTest {
     void a_long_answer_is_a_file_too() {
         var text = String.join(
                 "\n", IntStream.range(0, 900).mapToObj(at -> "line " + at).toList());
-        var rendered = RENDERING.line(new Notice.Answered(text));
+        var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         Measure.isWithinLimits(rendered.message());
         assertThat(rendered.file().map(Document::text)).contains(text + "\n");
     }
@@ -81,7 +82,7 @@ final class ThreadTest {
     void an_answer_that_grows_by_its_marks_loses_nothing_without_a_file() {
         var text = String.join(
                 "\n", IntStream.range(0, 60).mapToObj(at -> at + "@".repeat(50)).toList());
-        var rendered = RENDERING.line(new Notice.Answered(text));
+        var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         Measure.isWithinLimits(rendered.message());
         assertThat(rendered.file().map(Document::text)).contains(text + "\n");
     }
@@ -94,7 +95,7 @@ final class ThreadTest {
                     IntStream.range(0, lines)
                             .mapToObj(at -> "  healthy  10.0.1." + at + "  voter")
                             .toList());
-            var rendered = RENDERING.line(new Notice.Answered(text));
+            var rendered = RENDERING.renderNotice(new Notice.Answered(text));
             Measure.isWithinLimits(rendered.message());
             assertThat(rendered.file()).isEmpty();
             assertThat(CardMessageTest.read(rendered.message())).contains(text);
@@ -104,21 +105,23 @@ final class ThreadTest {
     @Test
     void only_users_are_mentioned_and_only_by_a_call() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        var call = RENDERING.call(card, List.of(BOB, CAROL, "everyone", "&165511591545143296", "1|x", "alice", ""));
+        var call = RENDERING.renderMention(
+                card, List.of(BOB, CAROL, "everyone", "&165511591545143296", "1|x", "alice", ""));
         Measure.isWithinLimits(call);
-        RenderedJson.matches("calls", List.of(call, RENDERING.reminder(card, List.of(BOB))));
+        RenderedJson.matches("calls", List.of(call, RENDERING.renderReminder(card, List.of(BOB))));
         assertThat(call.getContent()).endsWith(" <@" + BOB + "> <@" + CAROL + ">");
         assertThat(call.getMentionedUsers()).containsExactlyInAnyOrder(BOB, CAROL);
         assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB, CAROL))).isEmpty();
         assertThat(call.isSuppressedNotifications()).isFalse();
-        assertThat(RENDERING.reminder(card, List.of(BOB)).getContent()).contains("Half of the time is gone");
+        assertThat(RENDERING.renderReminder(card, List.of(BOB)).getContent()).contains("Half of the time is gone");
 
-        assertThat(RENDERING.call(card, List.of("nobody")).getMentionedUsers()).isEmpty();
+        assertThat(RENDERING.renderMention(card, List.of("nobody")).getMentionedUsers())
+                .isEmpty();
     }
 
     @Test
     void the_live_tail_shows_the_last_lines_and_counts_the_others() {
-        var live = RENDERING.tail(Scenes.about(8), lines(40), 412);
+        var live = RENDERING.renderLiveLog(Scenes.about(8), lines(40), 412);
         Measure.isWithinLimits(live);
         RenderedJson.matches("tail-live", List.of(live));
         assertThat(CardMessageTest.read(live))
@@ -129,7 +132,7 @@ final class ThreadTest {
 
     @Test
     void an_excerpt_has_the_end_and_the_file_has_everything() {
-        var excerpt = RENDERING.excerpt(Scenes.about(8), lines(412), 412);
+        var excerpt = RENDERING.renderExcerpt(Scenes.about(8), lines(412), 412);
         Measure.isWithinLimits(excerpt);
         RenderedJson.matches("excerpt", List.of(excerpt));
         assertThat(CardMessageTest.read(excerpt)).contains("412 lines").endsWith("| line 412 (and more like it)");
@@ -143,7 +146,7 @@ final class ThreadTest {
 
     @Test
     void journals_that_came_late_share_one_message_and_one_file() {
-        var late = RENDERING.late(
+        var late = RENDERING.renderLateLogs(
                 List.of(new HostJournal(Scenes.about(8), lines(30)), new HostJournal(Scenes.about(9), lines(3))));
         Measure.isWithinLimits(late.message());
         RenderedJson.matches("late", List.of(late.message()));
@@ -152,7 +155,7 @@ final class ThreadTest {
 
     @Test
     void what_a_host_says_never_appears_in_a_notification() {
-        var said = RENDERING.excerpt(Scenes.about(8), List.of("approved by bob"), 1);
+        var said = RENDERING.renderExcerpt(Scenes.about(8), List.of("approved by bob"), 1);
         assertThat(said.getContent()).isEmpty();
         assertThat(said.isSuppressedNotifications()).isTrue();
         assertThat(CardMessageTest.read(said)).contains("etcd2.service on 10.0.1.2", "| approved by bob");
@@ -160,28 +163,29 @@ final class ThreadTest {
 
     @Test
     void lines_that_wait_share_a_message_until_it_is_full() {
-        var line = RENDERING.words("step 3 of 14 is verified");
-        var loud = RENDERING.line(notices().getFirst()).message();
-        var both = RENDERING.joined(line, loud).orElseThrow();
+        var line = RENDERING.renderText("step 3 of 14 is verified");
+        var loud = RENDERING.renderNotice(notices().getFirst()).message();
+        var both = RENDERING.tryJoin(line, loud).orElseThrow();
         assertThat(both.getContent()).isEqualTo(line.getContent() + "\n" + loud.getContent());
         assertThat(both.isSuppressedNotifications()).isFalse();
-        assertThat(RENDERING.joined(line, line).orElseThrow().isSuppressedNotifications())
+        assertThat(RENDERING.tryJoin(line, line).orElseThrow().isSuppressedNotifications())
                 .isTrue();
-        var full = RENDERING.words("x".repeat(1_600));
-        assertThat(RENDERING.joined(line, full)).isPresent();
-        assertThat(RENDERING.joined(RENDERING.words("x".repeat(200)), full)).isEmpty();
+        var full = RENDERING.renderText("x".repeat(1_600));
+        assertThat(RENDERING.tryJoin(line, full)).isPresent();
+        assertThat(RENDERING.tryJoin(RENDERING.renderText("x".repeat(200)), full))
+                .isEmpty();
     }
 
     @Test
     void no_line_of_a_host_and_no_card_shares_a_message() {
-        var line = RENDERING.words("verified");
+        var line = RENDERING.renderText("verified");
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        for (var other : List.of(RENDERING.excerpt(Scenes.about(8), lines(3), 3), RENDERING.card(card))) {
-            assertThat(RENDERING.joined(line, other)).isEmpty();
-            assertThat(RENDERING.joined(other, line)).isEmpty();
+        for (var other : List.of(RENDERING.renderExcerpt(Scenes.about(8), lines(3), 3), RENDERING.renderCard(card))) {
+            assertThat(RENDERING.tryJoin(line, other)).isEmpty();
+            assertThat(RENDERING.tryJoin(other, line)).isEmpty();
         }
         assertThat(RENDERING
-                        .joined(line, RENDERING.call(card, List.of(BOB)))
+                        .tryJoin(line, RENDERING.renderMention(card, List.of(BOB)))
                         .orElseThrow()
                         .getMentionedUsers())
                 .containsExactly(BOB);
@@ -190,12 +194,12 @@ final class ThreadTest {
     @Test
     void nothing_to_say_is_still_a_message() {
         for (var text : List.of("", " ", "\n")) {
-            MessageCreateData message = RENDERING.words(text);
+            MessageCreateData message = RENDERING.renderText(text);
             Measure.isWithinLimits(message);
             assertThat(message.getContent()).isNotBlank();
         }
-        Measure.isWithinLimits(RENDERING.excerpt(Scenes.about(8), List.of(), 0));
-        Measure.isWithinLimits(RENDERING.tail(Scenes.about(8), List.of("", " "), 2));
+        Measure.isWithinLimits(RENDERING.renderExcerpt(Scenes.about(8), List.of(), 0));
+        Measure.isWithinLimits(RENDERING.renderLiveLog(Scenes.about(8), List.of("", " "), 2));
     }
 
     private static List<String> lines(int count) {

@@ -11,8 +11,8 @@ import dev.quorate.chat.discord.fake.Interaction;
 import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.core.command.FormField;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.PromptHandler;
+import dev.quorate.core.delivery.InteractionHandler;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -313,7 +313,7 @@ final class DiscordListenerTest {
 
         Await.until("a reply", () -> discord.messages(ROOM).size() > 1);
         assertThat(discord.messages(ROOM)).last().satisfies(reply -> {
-            assertThat(reply.path("content").asText()).isEqualTo(PromptHandler.NOT_KEPT);
+            assertThat(reply.path("content").asText()).isEqualTo(InteractionHandler.NOT_KEPT);
             assertThat(reply.path("message_reference").path("message_id").asText())
                     .isEqualTo(mention);
         });

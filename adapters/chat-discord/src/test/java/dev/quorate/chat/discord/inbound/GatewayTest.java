@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Person;
-import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.testing.Await;

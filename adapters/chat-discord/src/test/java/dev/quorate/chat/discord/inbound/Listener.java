@@ -10,7 +10,7 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Ask;
@@ -56,8 +56,8 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     private final List<Incoming> heard = new CopyOnWriteArrayList<>();
     private final Set<Optional<String>> deliveries = ConcurrentHashMap.newKeySet();
     private final List<String> asides = new CopyOnWriteArrayList<>();
-    private final Map<String, Posted> cards = new HashMap<>();
-    private final Map<String, Posted> onItsWay = new ConcurrentHashMap<>();
+    private final Map<String, CardLocation> cards = new HashMap<>();
+    private final Map<String, CardLocation> onItsWay = new ConcurrentHashMap<>();
     private final Set<String> threads = new HashSet<>();
     private Optional<Rest> rest = Optional.empty();
     private volatile Runnable effort = () -> {};
@@ -83,11 +83,11 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
 
     /// Adds a card that is posted, but is known only after the first lookup.
     void hasJustArrived(String digest, String channel, String message) {
-        onItsWay.put(digest, new Posted(channel, message));
+        onItsWay.put(digest, new CardLocation(channel, message));
     }
 
     synchronized void addCard(String digest, String channel, String message) {
-        cards.put(digest, new Posted(channel, message));
+        cards.put(digest, new CardLocation(channel, message));
     }
 
     List<Incoming> heard() {
@@ -111,10 +111,10 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     }
 
     @Override
-    public Optional<RunId> run(String digest) {
+    public Optional<RunId> findRun(String digest) {
         var arrived = Optional.ofNullable(onItsWay.remove(digest));
-        arrived.ifPresent(posted -> addCard(digest, posted.channel(), posted.id()));
-        return card(digest).map(_ -> new RunId("run-1"));
+        arrived.ifPresent(cardLocation -> addCard(digest, cardLocation.channel(), cardLocation.id()));
+        return findCard(digest).map(_ -> new RunId("run-1"));
     }
 
     @Override
@@ -123,12 +123,12 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
     }
 
     @Override
-    public synchronized boolean isOurs(String channel, String root) {
+    public synchronized boolean isOurThread(String channel, String root) {
         return threads.contains(channel + "/" + root);
     }
 
     @Override
-    public synchronized Optional<Posted> card(String digest) {
+    public synchronized Optional<CardLocation> findCard(String digest) {
         return Optional.ofNullable(cards.get(digest));
     }
 

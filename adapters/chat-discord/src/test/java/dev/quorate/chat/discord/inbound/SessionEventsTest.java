@@ -6,7 +6,7 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;

@@ -47,11 +47,11 @@ final class SlowStoreTest {
                 new Token(FakeDiscord.TOKEN),
                 Set.of(FakeDiscord.GUILD));
         var commands = new DiscordChat.Commands(Listener.grammar().forms(), new Listener());
-        var needs = new RemoteChat.Needs(
+        var dependencies = new RemoteChat.Dependencies(
                 new MemoryJournal().store(), _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), new WallClock());
-        try (var chat = new DiscordChat(settings, commands, needs)) {
+        try (var chat = new DiscordChat(settings, commands, dependencies)) {
             chat.start(_ -> busy.acquireUninterruptibly());
-            Await.until("readiness", () -> chat.trouble().isEmpty());
+            Await.until("readiness", () -> chat.receiveFailure().isEmpty());
             Await.until(
                     "the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
             var command = discord.person("1000000000000000001").commands(ROOM, "quorate health");

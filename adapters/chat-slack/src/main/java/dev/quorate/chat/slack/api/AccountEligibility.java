@@ -1,10 +1,10 @@
 package dev.quorate.chat.slack.api;
 
-import static dev.quorate.core.delivery.AccountRefusals.no;
+import static dev.quorate.core.delivery.chat.AccountRefusals.refuse;
 
 import com.slack.api.model.Conversation;
 import com.slack.api.model.User;
-import dev.quorate.core.delivery.AccountRefusals;
+import dev.quorate.core.delivery.chat.AccountRefusals;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
 import java.util.Objects;
@@ -25,51 +25,51 @@ final class AccountEligibility {
 
     static Optional<Refusal> about(User user, String id, Directory.Home home) {
         if (!id.equals(user.getId())) {
-            return no("Slack told me of another account than I asked for.", MEMBER);
+            return refuse("Slack told me of another account than I asked for.", MEMBER);
         }
         if (user.isDeleted()) {
-            return no("This Slack account is deactivated.", MEMBER);
+            return refuse("This Slack account is deactivated.", MEMBER);
         }
         if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || user.isAppUser() || isSlackbot(user)) {
-            return no("This Slack account is a program.", MEMBER);
+            return refuse("This Slack account is a program.", MEMBER);
         }
         if (user.isStranger()
                 || !(home.team().equals(user.getTeamId()) || isColleague(user, home))
                 || isForeign(enterprise(user), home)) {
-            return no("This Slack account belongs to another workspace.", MEMBER);
+            return refuse("This Slack account belongs to another workspace.", MEMBER);
         }
         if (user.isRestricted() || user.isUltraRestricted()) {
-            return no("This Slack account is a guest.", MEMBER);
+            return refuse("This Slack account is a guest.", MEMBER);
         }
         if (user.isInvitedUser()) {
-            return no("This Slack account was invited and has not joined yet.", MEMBER);
+            return refuse("This Slack account was invited and has not joined yet.", MEMBER);
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> about(Conversation room, String id, Directory.Home home) {
         if (!id.equals(room.getId())) {
-            return no("Slack told me of another channel than I asked for.", ROOM);
+            return refuse("Slack told me of another channel than I asked for.", ROOM);
         }
         if (room.isIm() || room.isMpim() || id.startsWith("D")) {
-            return REFUSALS.direct();
+            return REFUSALS.inDirectMessage();
         }
         if (room.isArchived()) {
-            return no("This channel is archived.", ROOM);
+            return refuse("This channel is archived.", ROOM);
         }
         if (room.isExtShared() || room.isPendingExtShared() || hasOthers(room.getPendingShared())) {
-            return no("This channel is shared with another organization, or about to be.", ROOM);
+            return refuse("This channel is shared with another organization, or about to be.", ROOM);
         }
         var ofOurGrid = room.isOrgShared() && !home.enterprise().isEmpty();
         if (!ofOurGrid && (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault())) {
-            return no("This channel is shared with other workspaces.", ROOM);
+            return refuse("This channel is shared with other workspaces.", ROOM);
         }
         if (isForeign(Objects.requireNonNullElse(room.getEnterpriseId(), ""), home)
                 || (!ofOurGrid && isElsewhere(room.getContextTeamId(), home))) {
-            return no("This channel belongs to another workspace.", ROOM);
+            return refuse("This channel belongs to another workspace.", ROOM);
         }
         if (!room.isMember()) {
-            return no("I am not in this channel.", "Invite me there, and decide again.");
+            return refuse("I am not in this channel.", "Invite me there, and decide again.");
         }
         return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.api;
 
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.Result;
 import java.util.function.BooleanSupplier;
 
 /// Turns Slack's error codes into results, with advice on what a person can do. Source: the error tables of each
@@ -47,28 +47,28 @@ final class Advice {
                     "update_failed",
                     "http_413" -> message(error, "Slack does not take the message as it was laid out.");
             case "message_not_found", "thread_not_found" ->
-                new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Reach.THREAD);
+                new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Scope.THREAD);
             case "restricted_action_thread_locked", "cannot_reply_to_message" ->
-                new Result.Refused<>(error, "Nobody can reply there any more.", Result.Reach.THREAD);
+                new Result.Refused<>(error, "Nobody can reply there any more.", Result.Scope.THREAD);
             case "internal_error", "fatal_error", "service_unavailable", "request_timeout", "team_added_to_org" ->
                 new Result.Unknown<>(method + ": " + error);
             default ->
                 isServed.getAsBoolean()
                         ? new Result.Refused<>(
-                                error, "See the errors of " + method + " on docs.slack.dev.", Result.Reach.UNCLEAR)
+                                error, "See the errors of " + method + " on docs.slack.dev.", Result.Scope.UNCLEAR)
                         : account(error, "Slack or a proxy refuses every call. Run `quorate check`.");
         };
     }
 
     private static <T> Result<T> channel(String error, String whatToDo) {
-        return new Result.Refused<>(error, whatToDo, Result.Reach.CHANNEL);
+        return new Result.Refused<>(error, whatToDo, Result.Scope.CHANNEL);
     }
 
     private static <T> Result<T> account(String error, String whatToDo) {
-        return new Result.Refused<>(error, whatToDo, Result.Reach.ACCOUNT);
+        return new Result.Refused<>(error, whatToDo, Result.Scope.ACCOUNT);
     }
 
     private static <T> Result<T> message(String error, String whatToDo) {
-        return new Result.Refused<>(error, whatToDo, Result.Reach.MESSAGE);
+        return new Result.Refused<>(error, whatToDo, Result.Scope.MESSAGE);
     }
 }

@@ -9,8 +9,8 @@ import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.model.Conversation;
 import com.slack.api.model.User;
-import dev.quorate.core.delivery.AccountRefusals.Unanswered;
-import dev.quorate.core.delivery.RateLimiter;
+import dev.quorate.core.delivery.chat.AccountRefusals.LookupException;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -63,7 +63,7 @@ public final class Directory {
     public Optional<Refusal> refusalFor(People.Account account, Place place) {
         var channel = SlackLocation.channel(place);
         if (channel.isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
-            return AccountEligibility.REFUSALS.notSaidHere();
+            return AccountEligibility.REFUSALS.inUnknownRoom();
         }
         try {
             var home = home();
@@ -71,21 +71,21 @@ public final class Directory {
             var room = looked(rooms, channel.get(), () -> room(channel.get()));
             return AccountEligibility.about(user, account.id(), home)
                     .or(() -> AccountEligibility.about(room, channel.get(), home));
-        } catch (Unanswered e) {
-            return AccountEligibility.REFUSALS.notLookedUp(e);
+        } catch (LookupException e) {
+            return AccountEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
     /// Returns why this account may not ask for a plan at the moment. Facts about the room arrive with the message.
     public Optional<Refusal> refusalForAsker(People.Account account, Place place) {
         if (SlackLocation.channel(place).isEmpty() || !account.chat().equals(SlackLocation.CHAT)) {
-            return AccountEligibility.REFUSALS.notSaidHere();
+            return AccountEligibility.REFUSALS.inUnknownRoom();
         }
         try {
             var home = home();
             return AccountEligibility.about(looked(users, account.id(), () -> user(account.id())), account.id(), home);
-        } catch (Unanswered e) {
-            return AccountEligibility.REFUSALS.notLookedUp(e);
+        } catch (LookupException e) {
+            return AccountEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
@@ -102,8 +102,8 @@ public final class Directory {
         try {
             var home = home();
             return AccountEligibility.about(looked(rooms, channel, () -> room(channel)), channel, home);
-        } catch (Unanswered e) {
-            return AccountEligibility.REFUSALS.notLookedUp(e);
+        } catch (LookupException e) {
+            return AccountEligibility.REFUSALS.afterFailedLookup(e);
         }
     }
 
@@ -119,7 +119,7 @@ public final class Directory {
         try {
             return look.get(FOR_A_COMMAND.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            return e.getCause() instanceof Unanswered no && no.error().equals("channel_not_found");
+            return e.getCause() instanceof LookupException no && no.error().equals("channel_not_found");
         } catch (TimeoutException _) {
             return false;
         } catch (InterruptedException _) {
@@ -169,11 +169,11 @@ public final class Directory {
     private void awaitTurn(String method) {
         try {
             if (!roomLooks.awaitTurn(clock, FOR_A_TURN)) {
-                throw new Unanswered(method + " was not asked, because too many lookups are waiting");
+                throw new LookupException(method + " was not asked, because too many lookups are waiting");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Unanswered(method + " was not asked, for I am going down");
+            throw new LookupException(method + " was not asked, for I am going down");
         }
     }
 
@@ -181,7 +181,7 @@ public final class Directory {
     private void awaitPause(String method) {
         var left = pauses.left(method);
         if (left.compareTo(FOR_AN_ANSWER) > 0) {
-            throw new Unanswered(method + " is not to be asked for another " + left.toSeconds() + " s");
+            throw new LookupException(method + " is not to be asked for another " + left.toSeconds() + " s");
         }
         try {
             if (left.isPositive()) {
@@ -189,7 +189,7 @@ public final class Directory {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Unanswered(method + " was not asked, for I am going down");
+            throw new LookupException(method + " was not asked, for I am going down");
         }
     }
 
@@ -198,7 +198,7 @@ public final class Directory {
         try {
             var answer = call.sendWith(methods);
             if (!answer.isOk()) {
-                throw new Unanswered(
+                throw new LookupException(
                         method + " was answered `" + answer.getError() + "`", String.valueOf(answer.getError()));
             }
             return answer;
@@ -206,9 +206,10 @@ public final class Directory {
             if (e.getResponse().code() == 429) {
                 pauses.begin(method, WebApi.pause(e.getResponse().header("Retry-After")));
             }
-            throw new Unanswered(method + " was answered " + e.getResponse().code());
+            throw new LookupException(
+                    method + " was answered " + e.getResponse().code());
         } catch (IOException e) {
-            throw new Unanswered(method + " got no answer: " + e.getMessage());
+            throw new LookupException(method + " got no answer: " + e.getMessage());
         }
     }
 

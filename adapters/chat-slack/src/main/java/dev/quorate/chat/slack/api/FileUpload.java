@@ -2,9 +2,9 @@ package dev.quorate.chat.slack.api;
 
 import com.slack.api.methods.request.files.FilesCompleteUploadExternalRequest.FileDetails;
 import com.slack.api.methods.response.files.FilesGetUploadURLExternalResponse;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.MediaType;
@@ -22,18 +22,18 @@ record FileUpload(OkHttpClient http, WebApi api) {
     /// The slowest upload rate that we wait for, in bytes a second.
     private static final long SLOWEST = 1L << 20;
 
-    Result<String> upload(ChatClient.Upload file, Body body) {
+    Result<String> upload(ChatClient.Upload file, FileBody body) {
         var address = api.call(
                 "files.getUploadURLExternal",
                 slack -> slack.filesGetUploadURLExternal(request -> request.filename(file.fileName())
                         .length(Math.toIntExact(body.length()))
                         .altTxt(file.altText().isEmpty() ? null : file.altText())),
                 answer -> answer);
-        return unknownToUnreached(address).then(to -> sent(file, to, body));
+        return unknownToUnreached(address).flatMap(to -> sent(file, to, body));
     }
 
     /// Sends the bytes to the URL exactly as given. The URL is itself a secret, and no token is sent to it.
-    private Result<String> sent(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, Body body) {
+    private Result<String> sent(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, FileBody body) {
         var request = new Request.Builder()
                 .url(to.getUploadUrl())
                 .post(streamed(body))
@@ -49,7 +49,7 @@ record FileUpload(OkHttpClient http, WebApi api) {
         }
     }
 
-    private static RequestBody streamed(Body body) {
+    private static RequestBody streamed(FileBody body) {
         return new RequestBody() {
             @Override
             public MediaType contentType() {

@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.api;
 
 import com.slack.api.model.Message;
-import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.chat.MessageKey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +13,20 @@ final class KeyMetadata {
 
     private KeyMetadata() {}
 
-    static Message.Metadata of(Key key) {
+    static Message.Metadata of(MessageKey key) {
         var more = String.join(" ", key.with().stream().map(String::valueOf).toList());
         return new Message.Metadata(EVENT, Map.of("letter", key.entry(), "with", more, "part", key.part()));
     }
 
     /// Empty for metadata that is not ours.
-    static Optional<Key> key(Message.Metadata metadata) {
+    static Optional<MessageKey> key(Message.Metadata metadata) {
         var payload = metadata.getEventPayload();
         return EVENT.equals(metadata.getEventType())
                         && payload != null
                         && payload.get("letter") instanceof Number outboxEntry
                         && payload.get("with") instanceof String with
                         && payload.get("part") instanceof String part
-                ? numbers(with).map(more -> new Key(outboxEntry.longValue(), more, part))
+                ? numbers(with).map(more -> new MessageKey(outboxEntry.longValue(), more, part))
                 : Optional.empty();
     }
 

@@ -3,9 +3,9 @@ package dev.quorate.chat.slack.api;
 import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.model.Message;
 import com.slack.api.model.ResponseMetadata;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.RateLimiter;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,22 +32,22 @@ final class MessageReader {
         this.clock = clock;
     }
 
-    Result<List<ChatClient.Ours>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.OwnMessage>> since(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me != null) {
             return pages(me, channel, thread, since);
         }
         Result<AuthTestResponse> asked =
                 api.call("auth.test", slack -> slack.authTest(request -> request), answer -> answer);
-        return asked.then(answer -> {
+        return asked.flatMap(answer -> {
             self = answer;
             return pages(answer, channel, thread, since);
         });
     }
 
-    private Result<List<ChatClient.Ours>> pages(
+    private Result<List<ChatClient.OwnMessage>> pages(
             AuthTestResponse me, String channel, Optional<String> thread, Instant since) {
-        var ours = new ArrayList<ChatClient.Ours>();
+        var ours = new ArrayList<ChatClient.OwnMessage>();
         var cursor = "";
         for (var page = 0; page < PAGES; page++) {
             var outcome = inTurn(channel, thread, since, cursor);
@@ -112,10 +112,10 @@ final class MessageReader {
                 || (message.getUser() != null && Objects.equals(me.getUserId(), message.getUser()));
     }
 
-    private static ChatClient.Ours ours(Message message) {
+    private static ChatClient.OwnMessage ours(Message message) {
         var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::key);
         var files = message.getFiles() == null ? List.<com.slack.api.model.File>of() : message.getFiles();
-        return new ChatClient.Ours(
+        return new ChatClient.OwnMessage(
                 message.getTs(),
                 key,
                 files.stream()

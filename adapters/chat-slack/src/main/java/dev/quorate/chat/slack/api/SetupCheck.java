@@ -4,9 +4,9 @@ import com.slack.api.Slack;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
-import dev.quorate.core.delivery.ChatSetupCheck;
-import dev.quorate.core.delivery.CheckResult;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatSetupCheck;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ public final class SetupCheck extends ChatSetupCheck {
     ///
     /// - `appToken`: with Socket Mode only
     /// - `channels`: the ids of the rooms that clusters are bound to
-    public static List<CheckResult> of(
+    public static List<SetupCheckResult> of(
             String apiUrl, Network network, Token botToken, Optional<Token> appToken, List<String> channels) {
         var http = new SlackHttp(apiUrl, network);
         try {
@@ -52,7 +52,7 @@ public final class SetupCheck extends ChatSetupCheck {
     private void botToken(List<String> channels) {
         var us = answered("bot token", botToken, slack -> slack.authTest(request -> request), "");
         us.ifPresent(answer -> {
-            good("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
+            reportGood("bot token: we are " + answer.getUser() + " in the workspace " + answer.getTeam());
             scopes(answer);
             checkRooms(
                     channels,
@@ -68,32 +68,32 @@ public final class SetupCheck extends ChatSetupCheck {
                         slack -> slack.appsConnectionsOpen(request -> request),
                         "put an app-level token with the scope " + Permissions.ofAppToken()
                                 + " into its file (docs/start/slack.md)")
-                .ifPresent(_ -> good("app token: Socket Mode may be used"));
+                .ifPresent(_ -> reportGood("app token: Socket Mode may be used"));
     }
 
     private void scopes(AuthTestResponse answer) {
         var granted = granted(answer.getHttpResponseHeaders());
         var needed = Permissions.reasons();
         if (granted.isEmpty()) {
-            poor("scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
+            reportPoor("scopes: Slack did not say which are granted", "compare them with deploy/slack-manifest.yaml");
             return;
         }
         new TreeSet<>(needed.keySet())
                 .stream()
                         .filter(scope -> !granted.contains(scope))
-                        .forEach(scope -> bad(
+                        .forEach(scope -> reportBad(
                                 "scope " + scope + " is missing: " + String.join(", ", new TreeSet<>(needed.get(scope)))
                                         + " will not work",
                                 "add it to the app and reinstall the app"));
         var more = new TreeSet<>(granted);
         more.removeAll(needed.keySet());
         if (!more.isEmpty()) {
-            poor(
+            reportPoor(
                     "scopes: " + String.join(", ", more) + " are granted and not needed",
                     "remove them, so that a stolen token can do less");
         }
         if (granted.containsAll(needed.keySet())) {
-            good("scopes: all " + needed.size() + " that are needed are granted");
+            reportGood("scopes: all " + needed.size() + " that are needed are granted");
         }
     }
 
@@ -115,8 +115,8 @@ public final class SetupCheck extends ChatSetupCheck {
         answered("room " + channel, botToken, slack -> slack.conversationsInfo(request -> request.channel(channel)), "")
                 .ifPresent(answer -> AccountEligibility.about(answer.getChannel(), channel, home)
                         .ifPresentOrElse(
-                                doubt -> bad("room " + channel + ": " + doubt.why(), doubt.instead()),
-                                () -> good("room " + channel + ": I am in #"
+                                doubt -> reportBad("room " + channel + ": " + doubt.why(), doubt.instead()),
+                                () -> reportGood("room " + channel + ": I am in #"
                                         + answer.getChannel().getName())));
     }
 
@@ -127,16 +127,18 @@ public final class SetupCheck extends ChatSetupCheck {
             if (answer.isOk()) {
                 return Optional.of(answer);
             }
-            bad(what + ": Slack says " + answer.getError(), instead.isEmpty() ? advice(answer.getError()) : instead);
+            reportBad(
+                    what + ": Slack says " + answer.getError(),
+                    instead.isEmpty() ? advice(answer.getError()) : instead);
         } catch (SlackApiException e) {
-            bad(what + ": Slack answers " + e.getResponse().code(), "try again in a minute");
+            reportBad(what + ": Slack answers " + e.getResponse().code(), "try again in a minute");
         } catch (IOException e) {
-            bad(
+            reportBad(
                     what + ": no answer from " + apiUrl + " (" + e.getMessage() + ")",
                     "check the network, or chats.slack.api-url");
         } catch (RuntimeException e) {
             // The SDK throws this when it gets a proxy's page.
-            bad(
+            reportBad(
                     what + ": " + apiUrl + " does not answer as Slack does",
                     "check your HTTP proxy, or chats.slack.api-url");
         }

@@ -1,21 +1,21 @@
 package dev.quorate.chat.slack.api;
 
-import dev.quorate.core.delivery.Dialect;
-import dev.quorate.core.delivery.Limits;
-import dev.quorate.core.delivery.Limits.Rate;
-import dev.quorate.core.delivery.RateLimiter;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatLimits.Rate;
+import dev.quorate.core.network.RateLimiter;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Optional;
 
 /// Slack's limits and conventions for sending.
-public final class SlackDialect implements Dialect {
+public final class SlackDialect implements ChatDialect {
     /// A channel gets about 0.9 messages a second, and two at once after a pause. Calls that Slack counts per
     /// workspace stay at 70 % of its tiers. That is 35 a minute for tier 3 (chat.update, conversations.history
     /// and replies) and 70 for tier 4 (uploads).
     ///
     /// Slack takes files of up to 1 GB; one that takes minutes would hold up the channel's next lines for minutes.
-    private static final Limits LIMITS = new Limits(
+    private static final ChatLimits LIMITS = new ChatLimits(
             new Rate(Duration.ofMillis(1_112), 2),
             new Rate(Duration.ofSeconds(2), 5),
             new Rate(Duration.ofSeconds(2), 5),
@@ -34,14 +34,14 @@ public final class SlackDialect implements Dialect {
     }
 
     @Override
-    public Limits limits() {
+    public ChatLimits limits() {
         return LIMITS;
     }
 
     @Override
-    public Optional<Asked> asked(Place place) {
+    public Optional<CommandOrigin> originOf(Place place) {
         return SlackLocation.of(place)
-                .map(location -> new Asked(location.user(), answerIn(location), cardIn(location)));
+                .map(location -> new CommandOrigin(location.user(), answerIn(location), cardIn(location)));
     }
 
     /// A direct conversation needs no threads until the user starts one.

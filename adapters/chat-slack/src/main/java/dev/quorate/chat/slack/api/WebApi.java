@@ -7,9 +7,9 @@ import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.chat.slack.cards.Message;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
@@ -90,7 +90,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     }
 
     @Override
-    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
+    public Result<Boolean> postEphemeral(String channel, String user, Optional<String> thread, Message message) {
         if (responses.answer(channel, user, message)) {
             return new Result.Done<>(true);
         }
@@ -108,22 +108,22 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
 
     /// An ephemeral message is private both by response URL and by the Web API.
     @Override
-    public Result<Privately> confide(String channel, String user, Optional<String> thread, Message message) {
-        return ephemeral(channel, user, thread, message).map(_ -> Privately.IN_THE_CHANNEL);
+    public Result<SecretDelivery> sendSecret(String channel, String user, Optional<String> thread, Message message) {
+        return postEphemeral(channel, user, thread, message).map(_ -> SecretDelivery.IN_THE_CHANNEL);
     }
 
     @Override
-    public Result<String> upload(Upload file, Body body) {
+    public Result<String> upload(Upload file, FileBody body) {
         return fileUpload.upload(file, body);
     }
 
     @Override
-    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<OwnMessage>> readBack(String channel, Optional<String> thread, Instant since) {
         return reader.since(channel, thread, since);
     }
 
     @Override
-    public Optional<String> link(String channel, String ts) {
+    public Optional<String> permalink(String channel, String ts) {
         var found = call(
                 "chat.getPermalink",
                 slack -> slack.chatGetPermalink(

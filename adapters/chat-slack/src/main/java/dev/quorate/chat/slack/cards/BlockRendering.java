@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
-import dev.quorate.core.delivery.Rendered;
-import dev.quorate.core.delivery.SheetRendering;
+import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.delivery.chat.SheetChatRenderer;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Renders notices as Block Kit.
-public final class BlockRendering extends SheetRendering<Message> {
+public final class BlockRendering extends SheetChatRenderer<Message> {
     /// Limits the lines that share a message. It is far below Slack's limits, even if blocks hold more than the text.
     private static final int SHARED_CHARACTERS = 2_400;
 
@@ -23,7 +23,7 @@ public final class BlockRendering extends SheetRendering<Message> {
     }
 
     @Override
-    public Message card(Card card) {
+    public Message renderCard(Card card) {
         return CardMessage.of(card, linkOf(card));
     }
 
@@ -33,17 +33,17 @@ public final class BlockRendering extends SheetRendering<Message> {
     }
 
     @Override
-    protected Message preview(Card card) {
+    protected Message renderPreview(Card card) {
         return CardMessage.preview(card);
     }
 
     @Override
-    protected Rendered<Message> sheet(Function<Budget, Sheet> sheet, boolean silent) {
+    protected RenderedNotice<Message> renderSheet(Function<Budget, Sheet> sheet, boolean silent) {
         return BlockWriter.rendered(sheet.apply(MessageLimits.SHEET));
     }
 
     @Override
-    public Optional<Message> joined(Message first, Message next) {
+    public Optional<Message> tryJoin(Message first, Message next) {
         var blocks = new ArrayList<LayoutBlock>(first.blocks());
         blocks.addAll(next.blocks());
         return first.text().length() + next.text().length() > SHARED_CHARACTERS || blocks.size() > SHARED_BLOCKS

@@ -8,7 +8,7 @@ import com.slack.api.model.block.composition.PlainTextObject;
 import com.slack.api.model.block.element.RichTextElement;
 import com.slack.api.model.block.element.RichTextPreformattedElement;
 import com.slack.api.model.block.element.RichTextSectionElement;
-import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Escaped;
@@ -88,8 +88,8 @@ final class BlockWriter {
                 blocks);
     }
 
-    static Rendered<Message> rendered(Sheet sheet) {
-        return new Rendered<>(message(sheet), sheet.file());
+    static RenderedNotice<Message> rendered(Sheet sheet) {
+        return new RenderedNotice<>(message(sheet), sheet.file());
     }
 
     /// Returns the `text` of a message, with as many lines as fit its budget.

@@ -4,8 +4,8 @@ import com.slack.api.app_backend.interactive_components.payload.BlockActionPaylo
 import com.slack.api.app_backend.views.payload.ViewSubmissionPayload;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.core.delivery.MessageIndex;
-import dev.quorate.core.delivery.MessageIndex.Posted;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex.CardLocation;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming.Manner;
@@ -130,8 +130,8 @@ record Clicks(
     private boolean isCurrentCard(Form form) {
         return DIGEST.matcher(form.digest()).matches()
                 && messageIndex
-                        .cardPressed(form.digest(), clock)
-                        .filter(new Posted(form.channel(), form.card())::equals)
+                        .awaitCard(form.digest(), clock)
+                        .filter(new CardLocation(form.channel(), form.card())::equals)
                         .isPresent();
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewState;
 import dev.quorate.chat.slack.cards.Modals;
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ record Form(String action, String digest, String channel, String card, String ro
                 .map(values -> values.get(block))
                 .flatMap(inputs -> inputs.values().stream().findFirst())
                 .map(ViewState.Value::getValue)
-                .map(value -> TypedText.plain(value).strip())
+                .map(value -> TypedText.normalize(value).strip())
                 .orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.inbound;
 
-import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.port.Clock;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class HttpTransport implements Transport {
 
     private final InboundApi api;
     private final Function<BotIdentity, Intake> intakes;
-    private final Retry retry;
+    private final Reconnector reconnector;
     private final Requests requests;
     private final Server server = new Server(threads());
     private final ServerConnector connector;
@@ -44,7 +44,7 @@ final class HttpTransport implements Transport {
             Duration connection) {
         this.api = api;
         this.intakes = intakes;
-        this.retry = new Retry("Slack", clock);
+        this.reconnector = new Reconnector("Slack", clock);
         this.requests = new Requests(signature);
         this.connector = connector(connection);
         connector.setHost(listen.getHostString());
@@ -72,13 +72,13 @@ final class HttpTransport implements Transport {
         } catch (Exception e) {
             throw new IllegalStateException("cannot listen for Slack: " + e.getMessage(), e);
         }
-        retry.start("slack-http", this::introduce);
+        reconnector.start("slack-http", this::introduce);
     }
 
     /// Fetches the bot's identity as soon as Slack answers. Until then, requests are answered with a call to retry.
     private void introduce() throws InterruptedException {
-        requests.open(intakes.apply(retry.untilAllowed(api::self)));
-        retry.report(new ConnectionState.Ready("listening for Slack on port " + port()));
+        requests.open(intakes.apply(reconnector.retryUntilAllowed(api::self)));
+        reconnector.report(new ConnectionState.Ready("listening for Slack on port " + port()));
     }
 
     int port() {
@@ -87,12 +87,12 @@ final class HttpTransport implements Transport {
 
     @Override
     public ConnectionState reach() {
-        return retry.state();
+        return reconnector.state();
     }
 
     @Override
     public void close() {
-        retry.stop(Duration.ZERO);
+        reconnector.stop(Duration.ZERO);
         try {
             server.stop();
         } catch (Exception e) {

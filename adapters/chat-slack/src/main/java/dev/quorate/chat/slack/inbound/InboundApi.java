@@ -6,7 +6,7 @@ import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.SlackCall;
 import dev.quorate.chat.slack.cards.BlockKit;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.Result;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -92,7 +92,7 @@ final class InboundApi implements FormOpener {
     private static <T> Result<T> refused(String method, String tokenFile, String error) {
         return ConnectionAdvice.about(error, tokenFile)
                 .<Result<T>>map(advice -> new Result.Refused<>(
-                        error, "Slack refused " + method + " with `" + error + "`. " + advice, Result.Reach.ACCOUNT))
+                        error, "Slack refused " + method + " with `" + error + "`. " + advice, Result.Scope.ACCOUNT))
                 .orElseGet(() -> new Result.Unreached<>(method + " was answered `" + error + "`"));
     }
 

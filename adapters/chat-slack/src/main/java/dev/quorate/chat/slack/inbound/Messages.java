@@ -2,7 +2,7 @@ package dev.quorate.chat.slack.inbound;
 
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.SlackLocation;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
@@ -85,7 +85,7 @@ record Messages(
         }
         var mentions = Field.text(event, "text").contains("<@" + self.user());
         var root = Field.text(event, "thread_ts");
-        return !mentions && !root.isEmpty() && messageIndex.isOurs(Field.text(event, "channel"), root)
+        return !mentions && !root.isEmpty() && messageIndex.isOurThread(Field.text(event, "channel"), root)
                 ? Optional.of(Manner.OVERHEARD)
                 : Optional.empty();
     }

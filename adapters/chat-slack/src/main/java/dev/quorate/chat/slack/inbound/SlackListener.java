@@ -2,7 +2,7 @@ package dev.quorate.chat.slack.inbound;
 
 import com.google.gson.JsonObject;
 import com.slack.api.Slack;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;

@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.inbound;
 
-import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.delivery.chat.ConnectionState;
+import dev.quorate.core.delivery.chat.Reconnector;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.net.URISyntaxException;
@@ -24,7 +24,7 @@ final class SocketTransport implements Transport {
     private final InboundApi api;
     private final Function<BotIdentity, Intake> intakes;
     private final Clock clock;
-    private final Retry retry;
+    private final Reconnector reconnector;
     private volatile Optional<Session> current = Optional.empty();
 
     SocketTransport(Network network, InboundApi api, Function<BotIdentity, Intake> intakes, Clock clock) {
@@ -32,18 +32,18 @@ final class SocketTransport implements Transport {
         this.api = api;
         this.intakes = intakes;
         this.clock = clock;
-        this.retry = new Retry("Slack", clock);
+        this.reconnector = new Reconnector("Slack", clock);
     }
 
     @Override
     public void start() {
-        retry.start("slack-socket", this::keepUp);
+        reconnector.start("slack-socket", this::keepUp);
     }
 
     /// A socket that Slack wants replaced may close before its replacement is open.
     @Override
     public ConnectionState reach() {
-        var state = retry.state();
+        var state = reconnector.state();
         return state instanceof ConnectionState.Ready
                         && current.filter(Session::isOpen).isEmpty()
                 ? new ConnectionState.Connecting("the socket was lost")
@@ -52,29 +52,29 @@ final class SocketTransport implements Transport {
 
     @Override
     public void close() {
-        retry.stop(FOR_HELLO);
+        reconnector.stop(FOR_HELLO);
         replaceBy(Optional.empty());
     }
 
     private void keepUp() throws InterruptedException {
-        var intake = intakes.apply(retry.untilAllowed(api::self));
+        var intake = intakes.apply(reconnector.retryUntilAllowed(api::self));
         var tries = 0;
-        while (!retry.isStopped()) {
-            retry.pause(tries);
-            var address = retry.untilAllowed(api::socketAddress);
-            if (retry.isStopped()) {
+        while (!reconnector.isStopped()) {
+            reconnector.backOff(tries);
+            var address = reconnector.retryUntilAllowed(api::socketAddress);
+            if (reconnector.isStopped()) {
                 return;
             }
             var since = clock.elapsed();
             var greeted = connected(address, intake);
             if (greeted.isPresent()) {
                 replaceBy(greeted);
-                retry.report(new ConnectionState.Ready("connected by Socket Mode"));
+                reconnector.report(new ConnectionState.Ready("connected by Socket Mode"));
                 LOG.info("Slack: connected by Socket Mode");
                 await(greeted.get());
             }
             tries = greeted.isPresent()
-                    ? Retry.countTries(tries, clock.elapsed().minus(since))
+                    ? Reconnector.countTries(tries, clock.elapsed().minus(since))
                     : tries + 1;
         }
     }
@@ -84,7 +84,7 @@ final class SocketTransport implements Transport {
         if (session.isRefreshed()) {
             LOG.info("Slack asks for a new socket");
         } else {
-            retry.report(new ConnectionState.Connecting("the socket was lost"));
+            reconnector.report(new ConnectionState.Connecting("the socket was lost"));
             replaceBy(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
@@ -101,7 +101,7 @@ final class SocketTransport implements Transport {
             LOG.warn("Slack handed out an address that is none");
         }
         if (current.isEmpty()) {
-            retry.report(new ConnectionState.Connecting("the socket did not open"));
+            reconnector.report(new ConnectionState.Connecting("the socket did not open"));
         }
         return Optional.empty();
     }

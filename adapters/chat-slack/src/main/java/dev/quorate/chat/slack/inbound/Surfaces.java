@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.api.WebApi;
 import dev.quorate.chat.slack.cards.Views;
 import dev.quorate.core.command.CommandForm;
-import dev.quorate.core.delivery.Result;
-import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.delivery.chat.TypedText;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Phrase;
@@ -99,7 +99,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
 
     private static String filled(JsonObject payload, String input) {
         var path = "view.state.values." + input + "." + input;
-        return TypedText.plain(at(payload, path + ".value") + at(payload, path + ".selected_option.value"));
+        return TypedText.normalize(at(payload, path + ".value") + at(payload, path + ".selected_option.value"));
     }
 
     private void handle(SlackLocation location, String words) {

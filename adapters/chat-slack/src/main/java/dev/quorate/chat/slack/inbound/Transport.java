@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.inbound;
 
-import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.chat.ConnectionState;
 
 /// The inbound connection from Slack: Socket Mode or HTTP. It never gives up, because an administrator may later allow
 /// what Slack refuses.

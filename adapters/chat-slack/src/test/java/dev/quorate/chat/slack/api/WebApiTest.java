@@ -14,10 +14,10 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.slack.cards.Message;
-import dev.quorate.core.delivery.Body;
-import dev.quorate.core.delivery.ChatClient;
-import dev.quorate.core.delivery.Key;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.net.URLDecoder;
@@ -39,7 +39,7 @@ final class WebApiTest {
             Optional.of("1712345678.000100"),
             true,
             new Message("step 1 of 3", List.of()),
-            new Key(12, List.of(15L, 18L), "call"));
+            new MessageKey(12, List.of(15L, 18L), "call"));
 
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final WireMockServer server =
@@ -82,7 +82,7 @@ final class WebApiTest {
     void what_was_too_fast_in_one_channel_is_not_called_from_any_before_its_time() {
         answers("chat.postMessage", aResponse().withStatus(429).withHeader("Retry-After", "7"));
         api.post(POST);
-        var elsewhere = new ChatClient.Post<>("C024BE91M", Optional.empty(), false, POST.message(), Key.of(13));
+        var elsewhere = new ChatClient.Post<>("C024BE91M", Optional.empty(), false, POST.message(), MessageKey.of(13));
         clock.advance(Duration.ofSeconds(3));
         assertThat(api.post(elsewhere)).isEqualTo(new Result.Later<>(Duration.ofSeconds(4)));
         server.verify(1, postRequestedFor(urlEqualTo("/api/chat.postMessage")));
@@ -129,12 +129,12 @@ final class WebApiTest {
         "access_denied, UNCLEAR",
         "something_new, UNCLEAR"
     })
-    void a_no_says_what_it_is_about_and_what_to_do(String error, Result.Reach reach) {
+    void a_no_says_what_it_is_about_and_what_to_do(String error, Result.Scope scope) {
         answers("auth.test", okJson("{\"ok\":true}"));
         answers("chat.postMessage", okJson("{\"ok\":false,\"error\":\"" + error + "\"}"));
         assertThat(api.post(POST)).isInstanceOfSatisfying(Result.Refused.class, no -> {
             assertThat(no.error()).isEqualTo(error);
-            assertThat(no.reach()).isEqualTo(reach);
+            assertThat(no.reach()).isEqualTo(scope);
             assertThat(no.whatToDo()).isNotBlank();
         });
     }
@@ -146,7 +146,7 @@ final class WebApiTest {
         server.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(status)));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.ACCOUNT));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.ACCOUNT));
     }
 
     @Test
@@ -154,7 +154,7 @@ final class WebApiTest {
         server.stubFor(post(anyUrl()).willReturn(okJson("{\"ok\":false,\"error\":\"something_new\"}")));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.ACCOUNT));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.ACCOUNT));
     }
 
     /// Otherwise the channel's other messages would wait an hour for this one.
@@ -164,7 +164,7 @@ final class WebApiTest {
         answers("chat.postMessage", aResponse().withStatus(403));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.UNCLEAR));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Scope.UNCLEAR));
     }
 
     @Test
@@ -199,7 +199,7 @@ final class WebApiTest {
         server.stubFor(post(urlEqualTo("/elsewhere/1")).willReturn(aResponse().withStatus(200)));
         answers("files.completeUploadExternal", okJson("{\"ok\":true}"));
         var file = new ChatClient.Upload("C024BE91L", Optional.of("1.2"), "a.log", "A log (from 7)", "", "");
-        assertThat(api.upload(file, Body.of("lines\n"))).isEqualTo(new Result.Done<>("F1"));
+        assertThat(api.upload(file, FileBody.of("lines\n"))).isEqualTo(new Result.Done<>("F1"));
         server.verify(postRequestedFor(urlEqualTo("/elsewhere/1"))
                 .withoutHeader("Authorization")
                 .withRequestBody(equalTo("lines\n")));
@@ -214,7 +214,7 @@ final class WebApiTest {
                         + "/elsewhere/1\",\"file_id\":\"F1\"}"));
         server.stubFor(post(urlEqualTo("/elsewhere/1")).willReturn(aResponse().withStatus(502)));
         var file = new ChatClient.Upload("C024BE91L", Optional.empty(), "a.log", "A log", "", "");
-        assertThat(api.upload(file, Body.of(new byte[] {1}))).isInstanceOf(Result.Unreached.class);
+        assertThat(api.upload(file, FileBody.of(new byte[] {1}))).isInstanceOf(Result.Unreached.class);
     }
 
     @Test
@@ -230,8 +230,8 @@ final class WebApiTest {
         var read = api.readBack("C024BE91L", Optional.of("1.0"), Instant.ofEpochSecond(1_712_345_678));
         assertThat(read)
                 .isEqualTo(new Result.Done<>(List.of(
-                        new ChatClient.Ours("1.1", Optional.of(new Key(12, List.of(15L), "")), List.of()),
-                        new ChatClient.Ours("1.2", Optional.empty(), List.of("A log (from 7)")))));
+                        new ChatClient.OwnMessage("1.1", Optional.of(new MessageKey(12, List.of(15L), "")), List.of()),
+                        new ChatClient.OwnMessage("1.2", Optional.empty(), List.of("A log (from 7)")))));
         assertThat(sent()).contains("oldest=1712345678.000000", "include_all_metadata=1");
     }
 

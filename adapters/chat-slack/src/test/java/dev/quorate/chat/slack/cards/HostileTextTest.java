@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
-import dev.quorate.core.delivery.Rendering;
+import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.plan.Plan;
@@ -23,7 +23,7 @@ final class HostileTextTest extends RenderingContract<Message> {
     private static final int FORMS = Sample.size(100, 2_000);
 
     @Override
-    protected Rendering<Message> rendering() {
+    protected ChatRenderer<Message> rendering() {
         return RENDERING;
     }
 
@@ -57,7 +57,7 @@ final class HostileTextTest extends RenderingContract<Message> {
 
     @Test
     void what_a_host_says_never_appears_in_a_notification() {
-        var said = RENDERING.excerpt(Scenes.about(8), List.of("approved by bob"), 1);
+        var said = RENDERING.renderExcerpt(Scenes.about(8), List.of("approved by bob"), 1);
         assertThat(said.text()).doesNotContain("approved").contains("etcd2.service on 10.0.1.2");
         assertThat(CardMessageTest.read(said)).contains("| approved by bob");
     }

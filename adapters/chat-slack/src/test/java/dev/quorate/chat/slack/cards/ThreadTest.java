@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonArray;
 import dev.quorate.contract.Reports;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.Scenes;
@@ -30,7 +30,7 @@ final class ThreadTest {
     void each_kind_of_line_is_written_as_its_golden_file_says() {
         var lines = new JsonArray();
         notices().forEach(notice -> {
-            var message = RENDERING.line(notice).message();
+            var message = RENDERING.renderNotice(notice).message();
             RenderedJson.isWithinLimits(message);
             lines.add(RenderedJson.of(message));
         });
@@ -41,14 +41,14 @@ final class ThreadTest {
     void a_step_begins_with_what_became_of_it() {
         var line = new Notice.StepChanged(
                 Scenes.RUN, PLAN, Mark.forward(3), Notice.StepState.VERIFIED, "ok  step 3 of 14: member is gone");
-        assertThat(CardMessageTest.read(RENDERING.line(line).message()))
+        assertThat(CardMessageTest.read(RENDERING.renderNotice(line).message()))
                 .isEqualTo("Verified: step 3 of 14: member is gone");
     }
 
     @Test
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        var rendered = RENDERING.line(new Notice.PlanPreviewed(card));
+        var rendered = RENDERING.renderNotice(new Notice.PlanPreviewed(card));
         RenderedJson.isWithinLimits(rendered.message());
         assertThat(RenderedJson.of(rendered.message()).toString()).doesNotContain("\"actions\"");
         assertThat(rendered.file()).contains(WholePlan.document(card));
@@ -62,7 +62,7 @@ final class ThreadTest {
     void a_long_answer_is_a_file_too() {
         var text = String.join(
                 "\n", IntStream.range(0, 900).mapToObj(at -> "line " + at).toList());
-        var rendered = RENDERING.line(new Notice.Answered(text));
+        var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         RenderedJson.isWithinLimits(rendered.message());
         assertThat(rendered.file().map(Document::text)).contains(text + "\n");
     }
@@ -70,19 +70,19 @@ final class ThreadTest {
     @Test
     void only_member_ids_are_mentioned() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        var call = RENDERING.call(card, List.of("U024BE7LH", "W02", "!here", "S1", "U1|x"));
+        var call = RENDERING.renderMention(card, List.of("U024BE7LH", "W02", "!here", "S1", "U1|x"));
         RenderedJson.isWithinLimits(call);
         assertThat(call.text()).contains("<@U024BE7LH> <@W02>").doesNotContain("here>", "<@S1", "|x");
         assertThat(RenderedJson.of(call).get("blocks").toString())
                 .contains("\"user_id\":\"U024BE7LH\"", "\"user_id\":\"W02\"")
                 .doesNotContain("S1");
-        assertThat(RENDERING.reminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
+        assertThat(RENDERING.renderReminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
     }
 
     @Test
     void the_live_tail_shows_the_last_lines_and_counts_the_others() {
         var lines = lines(40);
-        var live = RENDERING.tail(Scenes.about(8), lines, 412);
+        var live = RENDERING.renderLiveLog(Scenes.about(8), lines, 412);
         RenderedJson.isWithinLimits(live);
         RenderedJson.matches("tail-live", RenderedJson.of(live));
         assertThat(CardMessageTest.read(live))
@@ -149,7 +149,7 @@ final class ThreadTest {
                                 + " its disk. Then ask `status` to see whether this was recorded."));
     }
 
-    private static Rendered<Message> excerpt(Notice.HostLines about, List<String> all) {
+    private static RenderedNotice<Message> excerpt(Notice.HostLines about, List<String> all) {
         return BlockWriter.rendered(HostOutput.excerpt(about, all, MessageLimits.SHEET));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.testing.Await;
 import dev.quorate.core.testing.WallClock;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import com.slack.api.model.view.Views;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
@@ -32,8 +32,8 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     private final List<Incoming> heard = new CopyOnWriteArrayList<>();
     private final List<String> asides = new CopyOnWriteArrayList<>();
     private final List<String> changed = new CopyOnWriteArrayList<>();
-    private final Map<String, Posted> cards = new HashMap<>();
-    private final Map<String, Posted> onItsWay = new ConcurrentHashMap<>();
+    private final Map<String, CardLocation> cards = new HashMap<>();
+    private final Map<String, CardLocation> onItsWay = new ConcurrentHashMap<>();
     private final Set<String> threads = new HashSet<>();
     private volatile Runnable effort = () -> {};
 
@@ -64,11 +64,11 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
 
     /// Adds a card that is posted but becomes known only after the first lookup.
     void hasJustArrived(String digest, String channel, String ts) {
-        onItsWay.put(digest, new Posted(channel, ts));
+        onItsWay.put(digest, new CardLocation(channel, ts));
     }
 
     synchronized void addCard(String digest, String channel, String ts) {
-        cards.put(digest, new Posted(channel, ts));
+        cards.put(digest, new CardLocation(channel, ts));
     }
 
     synchronized void joins(String channel, String root) {
@@ -101,10 +101,10 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     }
 
     @Override
-    public Optional<RunId> run(String digest) {
+    public Optional<RunId> findRun(String digest) {
         var arrived = Optional.ofNullable(onItsWay.remove(digest));
-        arrived.ifPresent(posted -> addCard(digest, posted.channel(), posted.id()));
-        return card(digest).map(_ -> new RunId("run-1"));
+        arrived.ifPresent(cardLocation -> addCard(digest, cardLocation.channel(), cardLocation.id()));
+        return findCard(digest).map(_ -> new RunId("run-1"));
     }
 
     @Override
@@ -113,12 +113,12 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, ClickR
     }
 
     @Override
-    public synchronized boolean isOurs(String channel, String root) {
+    public synchronized boolean isOurThread(String channel, String root) {
         return threads.contains(channel + "/" + root);
     }
 
     @Override
-    public synchronized Optional<Posted> card(String digest) {
+    public synchronized Optional<CardLocation> findCard(String digest) {
         return Optional.ofNullable(cards.get(digest));
     }
 

@@ -12,7 +12,7 @@ import com.slack.api.SlackConfig;
 import dev.quorate.chat.slack.api.SlackLocation;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
-import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Incoming;

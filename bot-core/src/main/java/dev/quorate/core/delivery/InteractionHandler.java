@@ -1,0 +1,52 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Handles clicks, commands and forms, which a chat delivers once and wants acknowledged within three seconds. It does
+/// not wait for a slow store. If the store fails, it notifies the user directly, without the outbox.
+public record InteractionHandler<M>(
+        MessageHandler handler, ChatClient<M> client, ChatRenderer<M> rendering, ChatDialect dialect)
+        implements MessageHandler {
+    public static final String NOT_KEPT = "I could not keep this: my store failed. Ask `status`, then say it again.";
+    private static final Logger LOG = LoggerFactory.getLogger(InteractionHandler.class);
+    static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    @Override
+    public void handle(Incoming incoming) {
+        if (incoming.delivery()
+                .filter(id -> id.matches("(click|cmd|view|form)/.*"))
+                .isEmpty()) {
+            handler.handle(incoming);
+            return;
+        }
+        try {
+            Thread.ofVirtual()
+                    .name("keeping")
+                    .start(() -> handleBlocking(incoming))
+                    .join(TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Waits for the store as long as it takes.
+    public void handleBlocking(Incoming incoming) {
+        try {
+            handler.handle(incoming);
+        } catch (RuntimeException e) {
+            LOG.error("what {} said could not be kept", incoming.account(), e);
+            client.postEphemeral(
+                    incoming.place().channel(),
+                    incoming.account().id(),
+                    dialect.originOf(incoming.place()).flatMap(ChatDialect.CommandOrigin::cardIn),
+                    rendering.renderText(NOT_KEPT));
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.channel.ChannelMetadata;
+import dev.quorate.core.delivery.channel.MessageIndex;
+import dev.quorate.core.delivery.channel.PlanVisibility;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks at each vote that the plan can still be read in this chat. Administrators and retention rules delete
+/// messages. A deleted plan is posted again, and votes count from then on.
+public final class PostedPlanChecker {
+    private static final Logger LOG = LoggerFactory.getLogger(PostedPlanChecker.class);
+
+    private static final Optional<String> MISSING = Optional.of("it is gone, and I am posting it again");
+
+    /// Votes within this time share one check, because chats limit the rate of requests.
+    private static final Duration SHARED = Duration.ofSeconds(10);
+
+    /// How long a failed check is shared.
+    private static final Duration IN_VAIN = Duration.ofSeconds(1);
+
+    /// How long to wait for a repost before requesting another.
+    private static final Duration TO_POST = Duration.ofSeconds(30);
+
+    private static final int MOST = 10_000;
+
+    private final ChatClient<?> api;
+    private final Store store;
+    private final ChatDialect dialect;
+    private final Function<Progress, Url> via;
+    private final Runnable collect;
+    private final Clock clock;
+    private final Map<RunId, LastCheck> lastChecks = new ConcurrentHashMap<>();
+
+    /// The result of the latest check of a plan. Its monitor serializes the checks of that plan.
+    private static final class LastCheck {
+        private Optional<String> unread = Optional.empty();
+        private Optional<Duration> at = Optional.empty();
+        private Optional<Duration> askedFor = Optional.empty();
+    }
+
+    /// - `via`: the endpoint that the listed commands of a run point at
+    /// - `collect`: signals that something waits to be sent
+    public PostedPlanChecker(
+            ChatClient<?> api,
+            Store store,
+            ChatDialect dialect,
+            Function<Progress, Url> via,
+            Runnable collect,
+            Clock clock) {
+        this.api = api;
+        this.store = store;
+        this.dialect = dialect;
+        this.via = via;
+        this.collect = collect;
+        this.clock = clock;
+    }
+
+    /// Returns why the whole plan cannot be read now, as the end of a sentence; empty if it can. May take seconds.
+    public Optional<String> whyUnreadable(RunId run) {
+        var card = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.cardKey(run));
+        if (card.isEmpty()) {
+            return Optional.of("its card is on its way");
+        }
+        return switch (PlanVisibility.load(store.outbox(), dialect.chat(), run)) {
+            case PlanVisibility.Nowhere _ -> Optional.of("its card shows only a part, and the rest is on its way");
+            case PlanVisibility.Sent _ ->
+                Optional.of(dialect.name() + " took the file with all of it and does not show it yet");
+            case PlanVisibility.Missing _ -> awaitRepost(run, lastCheckOf(run));
+            case PlanVisibility.OnCard _ ->
+                checkMessages(run, card.get(), List.of(card.get().id()));
+            case PlanVisibility.InThread(var ids) ->
+                checkMessages(
+                        run,
+                        card.get(),
+                        Stream.concat(Stream.of(card.get().id()), ids.stream()).toList());
+        };
+    }
+
+    private LastCheck lastCheckOf(RunId run) {
+        return lastChecks.computeIfAbsent(run, _ -> new LastCheck());
+    }
+
+    private Optional<String> checkMessages(RunId run, MessageIndex.CardLocation card, List<String> ids) {
+        trimCache();
+        var known = lastCheckOf(run);
+        synchronized (known) {
+            if (isWithin(known.at, known.unread.isEmpty() ? SHARED : IN_VAIN)) {
+                return known.unread;
+            }
+            var thread = ChannelMetadata.findMessage(store.outbox(), dialect.chat(), ChannelMetadata.rootKey(run))
+                    .map(MessageIndex.CardLocation::id);
+            known.at = Optional.empty();
+            known.unread = switch (api.stillExist(card.channel(), thread, ids)) {
+                case Result.Done<Boolean>(var exists) ->
+                    exists ? recordCheck(known, Optional.empty()) : requestRepost(run, known);
+                case Result.Later<Boolean>(var pause) ->
+                    recordCheck(known, reportNoAnswer(run, "asked to wait for " + pause));
+                case Result.Unreached<Boolean>(var why) -> recordCheck(known, reportNoAnswer(run, why));
+                case Result.Unknown<Boolean>(var why) -> recordCheck(known, reportNoAnswer(run, why));
+                case Result.Refused<Boolean>(var error, var whatToDo, _) -> {
+                    reportNoAnswer(run, error + ". " + whatToDo);
+                    yield recordCheck(
+                            known,
+                            Optional.of(dialect.name() + " does not let me see whether it is still there, " + error));
+                }
+            };
+            return known.unread;
+        }
+    }
+
+    private Optional<String> recordCheck(LastCheck known, Optional<String> unread) {
+        known.at = Optional.of(clock.elapsed());
+        return unread;
+    }
+
+    private boolean isWithin(Optional<Duration> since, Duration time) {
+        return since.filter(at -> clock.elapsed().minus(at).compareTo(time) < 0).isPresent();
+    }
+
+    /// Bounds the cache. The entries of decided plans are never needed again.
+    private void trimCache() {
+        if (lastChecks.size() > MOST) {
+            lastChecks.clear();
+        }
+    }
+
+    private Optional<String> reportNoAnswer(RunId run, String why) {
+        LOG.warn("{} does not say whether the plan of {} is still there: {}", dialect.name(), run, why);
+        return Optional.of(dialect.name() + " does not answer whether it is still there");
+    }
+
+    /// Waits for a requested repost, or requests it again: the request may have been lost in a restart.
+    private Optional<String> awaitRepost(RunId run, LastCheck known) {
+        synchronized (known) {
+            return isWithin(known.askedFor, TO_POST) ? MISSING : requestRepost(run, known);
+        }
+    }
+
+    /// Queues the card again. The sender then finds that it cannot be edited, and posts a new one.
+    private Optional<String> requestRepost(RunId run, LastCheck known) {
+        var progress = Progress.of(store.journal().entries(run));
+        progress.placeIn(dialect.chat()).ifPresent(place -> {
+            var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
+            store.outbox().markDelivered(dialect.chat(), List.of(), new PlanVisibility.Missing().toMetadata(run));
+            store.outbox().put(clock.now(), List.of(new Outgoing(place, card)));
+            collect.run();
+        });
+        known.askedFor = Optional.of(clock.elapsed());
+        return MISSING;
+    }
+}

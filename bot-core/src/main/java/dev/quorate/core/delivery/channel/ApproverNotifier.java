@@ -1,0 +1,138 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Mentions the possible approvers in a card's thread: once when the card is posted, and again when half of the time
+/// to approve has passed.
+final class ApproverNotifier<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(ApproverNotifier.class);
+
+    private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata channelMetadata;
+    private final ChatRenderer<M> rendering;
+    private final Function<Request, List<String>> approvers;
+    private final Map<RunId, Card> open = new LinkedHashMap<>();
+
+    ApproverNotifier(
+            ChatCaller<M> chatCaller,
+            ChannelMetadata channelMetadata,
+            ChatRenderer<M> rendering,
+            Function<Request, List<String>> approvers) {
+        this.chatCaller = chatCaller;
+        this.channelMetadata = channelMetadata;
+        this.rendering = rendering;
+        this.approvers = approvers;
+    }
+
+    /// Tracks whether this card still waits for votes.
+    void track(Card card) {
+        if (card.state() == RunState.WAITING) {
+            open.put(card.run(), card);
+        } else {
+            open.remove(card.run());
+        }
+    }
+
+    /// Mentions the approvers of a waiting card once. Returns empty if there is nothing to wait for.
+    Optional<Instant> mentionApprovers(Card card, long entry, Instant written, Optional<CommandOrigin> asked) {
+        if (card.state() != RunState.WAITING) {
+            return Optional.empty();
+        }
+        var members = approversToMention(card, asked.map(CommandOrigin::user));
+        return members.isEmpty()
+                        || !chatCaller.wallTime().isBefore(card.request().expires())
+                ? Optional.empty()
+                : postOnce(
+                        "called",
+                        card,
+                        () -> rendering.renderMention(card, members),
+                        MessageKey.of(entry, "call"),
+                        written);
+    }
+
+    /// Sends the reminders that are due. Returns the time of the next turn.
+    Instant sendDueReminders() {
+        var next = NextTurn.NEVER;
+        for (var card : List.copyOf(open.values())) {
+            var due = reminderTime(card);
+            var left = Duration.between(chatCaller.wallTime(), due);
+            if (left.isPositive()) {
+                next = NextTurn.sooner(next, chatCaller.now().plus(left));
+            } else {
+                var until = remind(card);
+                if (until.isEmpty()) {
+                    open.remove(card.run());
+                    return chatCaller.now();
+                }
+                next = NextTurn.sooner(next, until.get());
+            }
+        }
+        return next;
+    }
+
+    private Optional<Instant> remind(Card card) {
+        var asker = channelMetadata.requesterOf(card.run());
+        var members = approversToMention(card, asker);
+        return members.isEmpty()
+                        || !chatCaller.wallTime().isBefore(card.request().expires())
+                        || channelMetadata.threadRoot(card.run()).isEmpty()
+                ? Optional.empty()
+                : postOnce(
+                        "reminded",
+                        card,
+                        () -> rendering.renderReminder(card, members),
+                        MessageKey.of(0, "reminder " + card.run()),
+                        reminderTime(card));
+    }
+
+    private Optional<Instant> postOnce(String what, Card card, Supplier<M> message, MessageKey key, Instant written) {
+        var metadataKey = what + "/" + card.run();
+        if (channelMetadata.has(metadataKey)) {
+            return Optional.empty();
+        }
+        return switch (chatCaller.post(channelMetadata.threadRoot(card.run()), false, message, key, written)) {
+            case Result.Done<PostedMessage>(var sent) -> {
+                channelMetadata.store(Map.of(metadataKey, channelMetadata.withChannel(sent.id())));
+                yield Optional.empty();
+            }
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Refused<PostedMessage> no -> {
+                var until = chatCaller.retryTimeIfUnclear(no, written);
+                if (until.isEmpty()) {
+                    LOG.error("nobody was called for {}: {}", card.run(), no.error());
+                }
+                yield until;
+            }
+        };
+    }
+
+    private List<String> approversToMention(Card card, Optional<String> asker) {
+        return approvers.apply(card.request()).stream()
+                .filter(member -> !asker.equals(Optional.of(member)))
+                .toList();
+    }
+
+    private static Instant reminderTime(Card card) {
+        var request = card.request();
+        return request.posted()
+                .plus(Duration.between(request.posted(), request.expires()).dividedBy(2));
+    }
+}

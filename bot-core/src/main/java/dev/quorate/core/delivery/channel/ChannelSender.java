@@ -1,0 +1,224 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/// The only sender of a channel. Lines go first and in order. Cards are kept current as often as the chat allows. Host
+/// journals are sent when nothing else is waiting. The summary of a run waits a little for the run's journals and
+/// picture, so that it ends the thread.
+///
+/// Each turn does one thing and returns the time of the next turn. The caller does the scheduling.
+public final class ChannelSender<M> {
+    private static final int ROOM = 2_000;
+
+    /// The summary calls people and holds up the channel's other lines, so it waits no longer after the run's end.
+    private static final Duration SUMMARY_WAITS = Duration.ofSeconds(10);
+
+    /// An item that must be posted in order.
+    private sealed interface Item {
+        record Line(OutboxEntry entry) implements Item {}
+
+        record Opening(RunId run) implements Item {}
+
+        /// The journals and the picture of a finished run. What is not sent by `until` follows the summary.
+        record Attachments(RunId run, Instant until) implements Item {}
+    }
+
+    private final ChatCaller<M> chatCaller;
+    private final LineSender<M> lines;
+    private final CardSender<M> cards;
+    private final ApproverNotifier<M> approverNotifier;
+    private final IncidentSender<M> incidents;
+    private final HostLogSender<M> logs;
+    private final PictureSender<M> pictures;
+    private final BacklogReport<M> late;
+    private final Deque<Item> waiting = new ArrayDeque<>();
+    private final Queue<OutboxEntry> arrived = new LinkedBlockingQueue<>(ROOM);
+
+    public ChannelSender(String channel, DeliveryContext<M> context) {
+        chatCaller = new ChatCaller<>(context, channel);
+        var channelMetadata = new ChannelMetadata(context.outbox(), context.dialect(), channel);
+        late = new BacklogReport<>(chatCaller, channelMetadata, context);
+        approverNotifier =
+                new ApproverNotifier<>(chatCaller, channelMetadata, context.rendering(), context.approvers());
+        incidents = new IncidentSender<>(chatCaller, channelMetadata, context.rendering());
+        cards = new CardSender<>(chatCaller, channelMetadata, context, approverNotifier);
+        logs = new HostLogSender<>(chatCaller, channelMetadata, context, late);
+        pictures = new PictureSender<>(chatCaller, channelMetadata, context);
+        lines = new LineSender<>(chatCaller, channelMetadata, context, late, this::metadataFor, this::onDelivered);
+    }
+
+    /// Adds an entry that was already waiting when this process started.
+    public void addFromEarlierStart(OutboxEntry entry) {
+        chatCaller.markFromEarlierStart(entry.number());
+        route(entry);
+    }
+
+    /// Adds an entry. Returns false if the queue is full.
+    public boolean add(OutboxEntry entry) {
+        return arrived.offer(entry);
+    }
+
+    /// Registers a card that was shown before this process started and is still waiting.
+    public void trackOpenCard(Card card) {
+        approverNotifier.track(card);
+    }
+
+    public void queuePicture(RunId run) {
+        pictures.enqueue(run);
+    }
+
+    /// Does one thing, if allowed. Returns the time of the next turn: now or earlier if more work is ready.
+    public Instant sendNext() {
+        routeArrived();
+        var now = chatCaller.now();
+        if (now.isBefore(chatCaller.pausedUntil())) {
+            return chatCaller.pausedUntil();
+        }
+        var told = sendNextInOrder();
+        if (!told.isAfter(now) || now.isBefore(chatCaller.pausedUntil())) {
+            return told;
+        }
+        var shown = NextTurn.sooner(
+                incidents.sendNext(), NextTurn.sooner(cards.sendNext(), approverNotifier.sendDueReminders()));
+        var next = NextTurn.sooner(told, shown);
+        if (!next.isAfter(now) || !waiting.isEmpty()) {
+            return next;
+        }
+        var rest = logs.isEmpty() ? pictures.sendNext() : logs.sendNext();
+        if (logs.isEmpty() && cards.isEmpty() && rest.equals(NextTurn.NEVER)) {
+            rest = late.sendNext();
+        }
+        return NextTurn.sooner(next, rest);
+    }
+
+    /// Sorting reads stored metadata. If that fails, the outbox entry stays queued for the next turn.
+    private void routeArrived() {
+        for (var entry = arrived.peek(); entry != null; entry = arrived.peek()) {
+            route(entry);
+            arrived.remove();
+        }
+    }
+
+    private void route(OutboxEntry entry) {
+        switch (entry.outgoing().notice()) {
+            case Notice.CardShown(var card) -> {
+                if (cards.add(entry, card)) {
+                    waiting.addLast(new Item.Opening(card.run()));
+                }
+            }
+            case Notice.Incident incident -> incidents.add(entry, incident);
+            case Notice.HostLines output -> logs.add(entry, output, Optional.empty());
+            case Notice.HostSpill(var last, var slice) -> logs.add(entry, last, Optional.of(slice));
+            case Notice.StepChanged step -> {
+                if (endsStep(step)) {
+                    logs.endLogs(step.run(), entry.number());
+                }
+                waiting.addLast(new Item.Line(entry));
+            }
+            case Notice.RunChanged run -> {
+                if (pausesOrEndsRun(run)) {
+                    logs.endLogs(run.run(), entry.number());
+                }
+                if (run.state().over()) {
+                    waiting.addLast(
+                            new Item.Attachments(run.run(), chatCaller.deadlineAfter(SUMMARY_WAITS, entry.at())));
+                }
+                waiting.addLast(new Item.Line(entry));
+            }
+            case Notice.VoteCast _,
+                    Notice.HealthSeen _,
+                    Notice.PlanPreviewed _,
+                    Notice.Refused _,
+                    Notice.Answered _,
+                    Notice.Reported _,
+                    Notice.Offered _,
+                    Notice.AlreadyAsked _,
+                    Notice.Timed _,
+                    Notice.Abridged _,
+                    Notice.Broken _ -> waiting.addLast(new Item.Line(entry));
+        }
+    }
+
+    private static boolean endsStep(Notice.StepChanged step) {
+        return switch (step.state()) {
+            case VERIFIED, FAILED, NOT_DONE -> true;
+            case STARTED, ACTED, DEFERRED, UNKNOWN, WAITING -> false;
+        };
+    }
+
+    private static boolean pausesOrEndsRun(Notice.RunChanged run) {
+        return switch (run.state()) {
+            case WAITING, RUNNING -> false;
+            case PAUSED, NEEDS_PERSON, STOPPED, DONE, FAILED, DENIED, EXPIRED, VOID -> true;
+        };
+    }
+
+    private Map<String, String> metadataFor(OutboxEntry entry) {
+        var metadata = new HashMap<String, String>();
+        if (entry.outgoing().notice() instanceof Notice.StepChanged step && endsStep(step)) {
+            metadata.putAll(logs.endMetadata(step.run(), entry.number()));
+        }
+        if (entry.outgoing().notice() instanceof Notice.RunChanged run) {
+            if (pausesOrEndsRun(run)) {
+                metadata.putAll(logs.endMetadata(run.run(), entry.number()));
+            }
+            if (run.state().over() && !pictures.isSettled(run.run())) {
+                metadata.put(PictureSender.metadataKey(run.run()), PictureSender.OWED);
+            }
+        }
+        return metadata;
+    }
+
+    private Instant sendNextInOrder() {
+        return switch (waiting.peekFirst()) {
+            case null -> NextTurn.NEVER;
+            case Item.Opening(var run) -> cards.postFirstCard(run, waiting::removeFirst);
+            case Item.Attachments(var run, var until) -> sendAttachments(run, until);
+            case Item.Line _ -> lines.sendNext(firstLines());
+        };
+    }
+
+    private Instant sendAttachments(RunId run, Instant until) {
+        if (chatCaller.now().isBefore(until) && (logs.hasLogsOf(run) || !pictures.isSettled(run))) {
+            pictures.enqueue(run);
+            return NextTurn.sooner(until, logs.hasLogsOf(run) ? logs.sendNext() : pictures.sendNext());
+        }
+        waiting.removeFirst();
+        return chatCaller.now();
+    }
+
+    private List<OutboxEntry> firstLines() {
+        var first = new ArrayList<OutboxEntry>();
+        for (var item : waiting) {
+            if (first.size() == LineBatch.MOST || !(item instanceof Item.Line(var entry))) {
+                break;
+            }
+            first.add(entry);
+        }
+        return first;
+    }
+
+    private void onDelivered(List<OutboxEntry> entries) {
+        entries.forEach(entry -> {
+            waiting.remove(new Item.Line(entry));
+            if (entry.outgoing().notice() instanceof Notice.RunChanged run
+                    && run.state().over()) {
+                pictures.enqueue(run.run());
+            }
+        });
+    }
+}

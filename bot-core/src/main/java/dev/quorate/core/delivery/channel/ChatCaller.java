@@ -1,0 +1,303 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatClient.OwnMessage;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.LeaderOnlyClient;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.delivery.chat.Result.Certain;
+import dev.quorate.core.network.RateLimiter;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes one channel's calls to a chat, within its limits. A call is repeated only once the first attempt is known to
+/// have had no effect. No chat offers a permanent idempotency key, so we read the messages back.
+public final class ChatCaller<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChatCaller.class);
+
+    /// A channel may refuse us for this long before its outbox entries are set aside.
+    private static final Duration DENIED_RETRY_WINDOW = Duration.ofHours(1);
+
+    /// One of our messages that exists in the chat. If it was found by reading back, its content may be outdated.
+    record PostedMessage(String id, MessageKey key, boolean wasFound) {}
+
+    private final ChatClient<M> api;
+    private final ChatDialect dialect;
+    private final Clock clock;
+    private final Clock steady;
+    private final ChatLimits.SharedLimiters limits;
+    private final String channel;
+    private final RateLimiter posts;
+    private final ChannelBackoff backoff;
+    private final UploadBackoff uploads = new UploadBackoff();
+    private final UnconfirmedPosts unconfirmed = new UnconfirmedPosts();
+    private final SentMessageCache messageCache = new SentMessageCache();
+
+    public ChatCaller(DeliveryContext<M> context, String channel) {
+        api = new LeaderOnlyClient<>(context.api(), context.outbox()::isLeader);
+        dialect = context.dialect();
+        clock = context.clock();
+        steady = clock.steady();
+        limits = context.limits();
+        this.channel = channel;
+        posts = dialect.limits().posts().newLimiter();
+        backoff = new ChannelBackoff(context.dialect().name(), channel);
+    }
+
+    String channel() {
+        return channel;
+    }
+
+    /// Returns steady time, for turns and pauses. Setting the wall clock back ten minutes must not silence a channel.
+    Instant now() {
+        return steady.now();
+    }
+
+    Instant after(Duration pause) {
+        return now().plus(pause);
+    }
+
+    /// Returns the steady time at which `span` has passed since the wall-clock time `from`; `span` from now at most.
+    Instant deadlineAfter(Duration span, Instant from) {
+        var passed = Duration.between(from, wallTime());
+        return after(passed.isNegative() ? span : span.minus(passed));
+    }
+
+    /// Returns the wall-clock time, for comparisons with stored times.
+    Instant wallTime() {
+        return clock.now();
+    }
+
+    Instant pausedUntil() {
+        return backoff.pausedUntil();
+    }
+
+    Optional<ChannelBackoff.Outage> lastOutage() {
+        return backoff.lastOutage();
+    }
+
+    void markFromEarlierStart(long entry) {
+        unconfirmed.markFromEarlierStart(entry);
+    }
+
+    /// - `message`: rendered only when it can be sent, because most turns end in waiting
+    /// - `written`: when its outbox entry was written
+    Certain<PostedMessage> post(
+            Optional<String> thread, boolean broadcast, Supplier<M> message, MessageKey key, Instant written) {
+        var already = messageCache.find(key);
+        if (already.isPresent()) {
+            return new Result.Done<>(already.get());
+        }
+        var free = posts.freeAt(now());
+        if (free.isAfter(now())) {
+            return retryAt(free);
+        }
+        var since = unconfirmed.maybePostedSince(key, written);
+        if (since.isPresent()) {
+            var looked = readBack(
+                    thread,
+                    since.get(),
+                    written,
+                    ownMessage -> ownMessage.key().filter(key::isSameMessage).isPresent());
+            var answer = settle(
+                    key,
+                    looked,
+                    ownMessage ->
+                            new PostedMessage(ownMessage.id(), ownMessage.key().orElse(key), true));
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+        }
+        posts.tryTake(now());
+        var outcome = api.post(new ChatClient.Post<>(channel, thread, broadcast, message.get(), key));
+        return recordPost(outcome, key, written);
+    }
+
+    private Certain<PostedMessage> recordPost(Result<String> outcome, MessageKey key, Instant written) {
+        switch (outcome) {
+            case Result.Done<String>(var id) -> {
+                unconfirmed.settle(key);
+                messageCache.markPosted(id, key);
+            }
+            case Result.Unknown<String> _ -> unconfirmed.markInterrupted(key, wallTime());
+            case Result.Later<String> _, Result.Unreached<String> _, Result.Refused<String> _ -> {}
+        }
+        return resolveOutcome(outcome.map(id -> new PostedMessage(id, key, false)), posts, written);
+    }
+
+    /// An edit replaces the whole message, so it is safe to repeat.
+    public Certain<String> update(String id, Supplier<M> message, int reserve, Instant written) {
+        var limiter = dialect.isOldMessage(id, wallTime()) ? limits.oldUpdates() : limits.updates();
+        if (!limiter.tryTake(now(), reserve)) {
+            return retryAt(limiter.freeAt(now(), reserve));
+        }
+        var edited = resolveOutcome(api.update(channel, id, message.get()), limiter, written);
+        if (edited instanceof Result.Refused<String> no && no.reach() != Result.Scope.UNCLEAR) {
+            messageCache.forget(id);
+        }
+        return edited;
+    }
+
+    /// Chats do not store ephemeral messages, so after an interrupted call the same person may see one twice.
+    Certain<Boolean> postEphemeral(String user, Optional<String> thread, M message, Instant written) {
+        if (!posts.tryTake(now())) {
+            return retryAt(posts.freeAt(now()));
+        }
+        return resolveOutcome(api.postEphemeral(channel, user, thread, message), posts, written);
+    }
+
+    /// The file's title must be unique in its thread, because it identifies the file when reading back.
+    Certain<String> upload(ChatClient.Upload file, FileBody body, MessageKey key, Instant written) {
+        var already = messageCache.find(key);
+        if (already.isPresent()) {
+            return new Result.Done<>(already.get().id());
+        }
+        var free = later(
+                uploads.pausedUntil(),
+                later(posts.freeAt(now()), limits.uploads().freeAt(now())));
+        if (free.isAfter(now())) {
+            return retryAt(free);
+        }
+        // After a failed upload, the lookup also shows whether the whole chat is down.
+        var since = unconfirmed
+                .maybePostedSince(key, written)
+                .or(() -> Optional.of(wallTime()).filter(_ -> uploads.isFailing()));
+        if (since.isPresent()) {
+            var looked = readBack(
+                    file.thread(),
+                    since.get(),
+                    written,
+                    ownMessage -> ownMessage.fileTitles().contains(file.title()));
+            var answer = settle(key, looked, OwnMessage::id);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+        }
+        if (!limits.uploads().tryTake(now())) {
+            return retryAt(limits.uploads().freeAt(now()));
+        }
+        posts.tryTake(now());
+        var outcome = api.upload(file, body);
+        if (outcome instanceof Result.Unknown<String>) {
+            unconfirmed.markInterrupted(key, wallTime());
+        } else if (outcome instanceof Result.Done<String>) {
+            unconfirmed.settle(key);
+        }
+        if (outcome instanceof Result.Unknown<String> || outcome instanceof Result.Unreached<String>) {
+            if (!uploads.isFailing()) {
+                LOG.warn("an upload to {} failed, and is tried again: {}", dialect.name(), outcome);
+            }
+            return retryAt(uploads.onFailure(now()));
+        }
+        uploads.onAnswer();
+        var uploaded = resolveOutcome(outcome, limits.uploads(), written);
+        if (uploaded instanceof Result.Done<String>(var id)) {
+            messageCache.markPosted(id, key);
+        }
+        return uploaded;
+    }
+
+    /// Whether uploads keep failing while other calls work.
+    boolean areUploadsBlocked() {
+        return uploads.isBlocked(now());
+    }
+
+    /// Returns the URL of one of our messages; empty if the chat does not tell it at once.
+    Optional<String> permalink(String id) {
+        return api.permalink(channel, id).filter(url -> url.matches("https?://[!-~&&[^()<>]]{1,500}"));
+    }
+
+    /// Returns our first message there that matches; empty if there is none or reading is not allowed.
+    Certain<Optional<OwnMessage>> findMessage(Optional<String> thread, Instant written, Predicate<OwnMessage> wanted) {
+        return readBack(thread, UnconfirmedPosts.minusClockSkew(written), written, wanted);
+    }
+
+    /// Treats a refused read as "not found": posting twice is better than not posting.
+    private Certain<Optional<OwnMessage>> readBack(
+            Optional<String> thread, Instant since, Instant written, Predicate<OwnMessage> wanted) {
+        if (!limits.looks().tryTake(now())) {
+            return retryAt(limits.looks().freeAt(now()));
+        }
+        return switch (resolveOutcome(api.readBack(channel, thread, since), limits.looks(), written)) {
+            case Result.Done<List<OwnMessage>>(var there) ->
+                new Result.Done<>(there.stream().filter(wanted).findFirst());
+            case Result.Later<List<OwnMessage>>(var pause) -> new Result.Later<>(pause);
+            case Result.Refused<List<OwnMessage>> _ -> new Result.Done<>(Optional.empty());
+        };
+    }
+
+    private <T> Certain<T> resolveOutcome(Result<T> outcome, RateLimiter limiter, Instant written) {
+        var now = now();
+        return switch (outcome) {
+            case Result.Done<T>(var value) -> {
+                backoff.onAnswer(wallTime());
+                yield new Result.Done<>(value);
+            }
+            case Result.Later<T>(var pause) -> {
+                backoff.onAnswer(wallTime());
+                limiter.hold(now.plus(pause));
+                yield new Result.Later<>(pause);
+            }
+            case Result.Unreached<T>(var why) -> retryAt(backoff.onFailure(now, wallTime(), why));
+            case Result.Unknown<T>(var why) -> retryAt(backoff.onFailure(now, wallTime(), why));
+            case Result.Refused<T> no -> resolveRefusal(no, written);
+        };
+    }
+
+    private <T> Certain<T> resolveRefusal(Result.Refused<T> no, Instant written) {
+        var now = now();
+        backoff.onAnswer(wallTime());
+        return switch (no.reach()) {
+            case ACCOUNT -> retryAt(backoff.onRefusal(now, no));
+            case CHANNEL ->
+                retryWhileDenied(no, written).<Certain<T>>map(this::retryAt).orElse(no);
+            case MESSAGE, UNCLEAR, THREAD -> no;
+        };
+    }
+
+    /// Handles a refusal of the plainest fallback text, whose content cannot be the cause. If the reason is
+    /// unclear, the channel accepts nothing for now, and this returns when to retry the original. Returns empty if
+    /// the refusal is known to be about this text, or has lasted too long.
+    Optional<Instant> retryTimeIfUnclear(Result.Refused<?> no, Instant written) {
+        return no.reach() == Result.Scope.UNCLEAR ? retryWhileDenied(no, written) : Optional.empty();
+    }
+
+    private Optional<Instant> retryWhileDenied(Result.Refused<?> no, Instant written) {
+        return wallTime().isBefore(written.plus(DENIED_RETRY_WINDOW))
+                ? Optional.of(backoff.onRefusal(now(), no))
+                : Optional.empty();
+    }
+
+    /// Settles an unconfirmed message by what was read back. Returns empty if it is not there, and so may be sent.
+    private <T> Optional<Certain<T>> settle(
+            MessageKey key, Certain<Optional<OwnMessage>> lookup, Function<OwnMessage, T> value) {
+        return switch (lookup) {
+            case Result.Done<Optional<OwnMessage>>(var found) -> {
+                unconfirmed.settle(key);
+                yield found.map(ownMessage -> new Result.Done<>(value.apply(ownMessage)));
+            }
+            case Result.Later<Optional<OwnMessage>>(var pause) -> Optional.of(new Result.Later<>(pause));
+            case Result.Refused<Optional<OwnMessage>>(var error, var whatToDo, var scope) ->
+                Optional.of(new Result.Refused<>(error, whatToDo, scope));
+        };
+    }
+
+    private <T> Certain<T> retryAt(Instant time) {
+        return new Result.Later<>(Duration.between(now(), time));
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

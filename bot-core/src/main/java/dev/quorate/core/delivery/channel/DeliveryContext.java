@@ -1,0 +1,25 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.delivery.chat.ChatClient;
+import dev.quorate.core.delivery.chat.ChatDialect;
+import dev.quorate.core.delivery.chat.ChatLimits;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.Spool;
+import java.util.List;
+import java.util.function.Function;
+
+/// What every sender of a chat works with.
+public record DeliveryContext<M>(
+        ChatClient<M> api,
+        Outbox outbox,
+        Journal journal,
+        Spool spool,
+        ChatRenderer<M> rendering,
+        Function<Request, List<String>> approvers,
+        Clock clock,
+        ChatDialect dialect,
+        ChatLimits.SharedLimiters limits) {}

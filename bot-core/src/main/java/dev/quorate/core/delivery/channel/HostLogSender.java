@@ -1,0 +1,90 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.Slice;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The host journals that wait for delivery. Those of a running step are shown live; those of a finished step are
+/// uploaded as files.
+final class HostLogSender<M> {
+    private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata channelMetadata;
+    private final LiveLogSender<M> liveLog;
+    private final LogFileUploader<M> files;
+    private final Deque<PendingHostLog> logs = new ArrayDeque<>();
+
+    HostLogSender(
+            ChatCaller<M> chatCaller,
+            ChannelMetadata channelMetadata,
+            DeliveryContext<M> context,
+            BacklogReport<M> late) {
+        this.chatCaller = chatCaller;
+        this.channelMetadata = channelMetadata;
+        liveLog = new LiveLogSender<>(chatCaller, channelMetadata, context.rendering(), late);
+        files = new LogFileUploader<>(chatCaller, channelMetadata, context, late, liveLog);
+    }
+
+    /// `slice` locates all of the lines, if `output` has only the last ones.
+    void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
+        var log = logs.stream()
+                .filter(known -> known.belongsTo(output) && known.isOpenFor(entry))
+                .findFirst()
+                .orElseGet(() -> startLog(entry, output));
+        log.add(entry, output, slice);
+    }
+
+    /// After a restart, the end of a step may already be posted while its log is not.
+    private PendingHostLog startLog(OutboxEntry entry, Notice.HostLines output) {
+        var log = new PendingHostLog(entry, output);
+        var onItsWay = channelMetadata
+                .pendingLogFile(output.run())
+                .map(LogFileRange::upTo)
+                .orElse(0L);
+        var over = entry.number() < onItsWay ? onItsWay : channelMetadata.lastStepEnd(output.run());
+        if (entry.number() < over) {
+            log.end(over);
+        }
+        logs.addLast(log);
+        return log;
+    }
+
+    /// Ends the run's open logs when a step or the run ends or pauses. Steps never overlap, so the logs are complete.
+    void endLogs(RunId run, long entry) {
+        logs.stream()
+                .filter(log -> !log.isOver() && log.about().run().equals(run))
+                .forEach(log -> log.end(entry));
+    }
+
+    /// Returns the metadata to store once that outbox entry is delivered. Only a waiting log needs them.
+    Map<String, String> endMetadata(RunId run, long entry) {
+        return hasLogsOf(run) ? Map.of("over/" + run, String.valueOf(entry)) : Map.of();
+    }
+
+    boolean hasLogsOf(RunId run) {
+        return logs.stream().anyMatch(log -> log.about().run().equals(run));
+    }
+
+    boolean isEmpty() {
+        return logs.isEmpty();
+    }
+
+    Instant sendNext() {
+        var next = NextTurn.NEVER;
+        for (var log : List.copyOf(logs)) {
+            var turn = log.isOver() ? NextTurn.NEVER : liveLog.sendNext(log);
+            if (!turn.isAfter(chatCaller.now())) {
+                return turn;
+            }
+            next = NextTurn.sooner(next, turn);
+        }
+        var over = logs.stream().filter(PendingHostLog::isOver).toList();
+        return over.isEmpty() ? next : NextTurn.sooner(next, files.sendNext(over, logs::removeAll));
+    }
+}

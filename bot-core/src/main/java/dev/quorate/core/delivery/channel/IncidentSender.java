@@ -1,0 +1,130 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Posts each of the watch's messages in a channel once, then edits it. Of several pending versions only the newest is
+/// shown, so a chat that was away gets no alarm for what is over.
+final class IncidentSender<M> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(IncidentSender.class);
+
+    private record Pending(Notice.Incident newest, List<Long> entries, Instant firstWritten) {}
+
+    /// Remembers which of the chat's messages shows an incident.
+    interface MessageIds {
+        Optional<String> findIncidentMessage(String id);
+
+        /// Notes the entries as delivered, and the message of each incident. An empty one was deleted.
+        void markIncidentsShown(List<Long> entries, Map<String, String> messages);
+    }
+
+    private final ChatCaller<M> chatCaller;
+    private final MessageIds messageIds;
+    private final ChatRenderer<M> rendering;
+    private final Map<String, Pending> pending = new LinkedHashMap<>();
+    /// The messages that the chat has refused as they are.
+    private final Set<String> plain = new HashSet<>();
+
+    IncidentSender(ChatCaller<M> chatCaller, MessageIds messageIds, ChatRenderer<M> rendering) {
+        this.chatCaller = chatCaller;
+        this.messageIds = messageIds;
+        this.rendering = rendering;
+    }
+
+    void add(OutboxEntry entry, Notice.Incident incident) {
+        pending.merge(
+                incident.id(),
+                new Pending(incident, List.of(entry.number()), entry.at()),
+                (old, next) -> new Pending(
+                        incident,
+                        Stream.concat(old.entries().stream(), next.entries().stream())
+                                .toList(),
+                        old.firstWritten()));
+    }
+
+    /// Returns the time of the next turn.
+    Instant sendNext() {
+        var next = NextTurn.NEVER;
+        for (var one : List.copyOf(pending.values())) {
+            var turn = messageIds
+                    .findIncidentMessage(one.newest().id())
+                    .map(message -> editIncident(one, message))
+                    .orElseGet(() -> postIncident(one));
+            if (!turn.isAfter(chatCaller.now())) {
+                return turn;
+            }
+            next = NextTurn.sooner(next, turn);
+        }
+        return next;
+    }
+
+    private Instant postIncident(Pending one) {
+        var incident = one.newest();
+        if (incident.stage() == Notice.Incident.Stage.REPLACED) {
+            return markDelivered(one, Map.of());
+        }
+        var key = MessageKey.of(one.entries().getFirst(), plain.contains(incident.id()) ? "plain" : "");
+        return switch (chatCaller.post(Optional.empty(), false, () -> render(incident), key, one.firstWritten())) {
+            case Result.Done<PostedMessage>(var sent) -> {
+                var where = Map.of(incident.id(), sent.id());
+                if (!sent.wasFound()) {
+                    yield markDelivered(one, where);
+                }
+                // It may show an older version, so an edit follows.
+                messageIds.markIncidentsShown(List.of(), where);
+                yield chatCaller.now();
+            }
+            case Result.Later<PostedMessage>(var pause) -> chatCaller.after(pause);
+            case Result.Refused<PostedMessage> no -> onRefused(one, no);
+        };
+    }
+
+    private Instant editIncident(Pending one, String message) {
+        var incident = one.newest();
+        return switch (chatCaller.update(message, () -> render(incident), 0, one.firstWritten())) {
+            case Result.Done<String> _ -> markDelivered(one, Map.of());
+            case Result.Later<String>(var pause) -> chatCaller.after(pause);
+            case Result.Refused<String> no when no.reach() == Result.Scope.UNCLEAR -> onRefused(one, no);
+            case Result.Refused<String> _ -> {
+                // Somebody has deleted it, so it is posted again.
+                messageIds.markIncidentsShown(List.of(), Map.of(incident.id(), ""));
+                yield chatCaller.now();
+            }
+        };
+    }
+
+    private Instant onRefused(Pending one, Result.Refused<?> no) {
+        LOG.error("a message of the watch was refused: {}. {}", no.error(), no.whatToDo());
+        return plain.add(one.newest().id())
+                ? chatCaller.now()
+                : chatCaller.retryTimeIfUnclear(no, one.firstWritten()).orElseGet(() -> markDelivered(one, Map.of()));
+    }
+
+    private M render(Notice.Incident incident) {
+        return rendering
+                .renderNotice(plain.contains(incident.id()) ? incident.headlineOnly() : incident)
+                .message();
+    }
+
+    private Instant markDelivered(Pending one, Map<String, String> messages) {
+        messageIds.markIncidentsShown(one.entries(), messages);
+        pending.remove(one.newest().id());
+        plain.remove(one.newest().id());
+        return chatCaller.now();
+    }
+}

@@ -1,0 +1,301 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatClient.Upload;
+import dev.quorate.core.delivery.chat.ChatDialect.CommandOrigin;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.RenderedNotice;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.Document;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Posts outbox entries as messages, in the order in which they were written. If they arrive faster than the chat
+/// accepts messages, several share one, so that a two-second run does not take a minute to report.
+final class LineSender<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(LineSender.class);
+
+    private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata channelMetadata;
+    private final ChatRenderer<M> rendering;
+    private final BacklogReport<M> late;
+    private final String chat;
+    private final DeliveryContext<M> context;
+    /// Supplies more metadata to store when an outbox entry is delivered.
+    private final Function<OutboxEntry, Map<String, String>> extraMetadata;
+
+    private final Consumer<List<OutboxEntry>> onDelivered;
+
+    private final Map<Long, List<String>> called = new HashMap<>();
+
+    /// The links to cards that waiting answers point to. The chat is asked once for each answer.
+    private final Map<Long, Optional<String>> links = new HashMap<>();
+
+    /// The first waiting message, once it is posted and while its file is not.
+    private Optional<PostedMessage> alreadySent = Optional.empty();
+
+    /// Why the chat refused the first waiting message in its original form.
+    private Optional<Result.Refused<?>> refused = Optional.empty();
+
+    /// Set when a combined message was refused. Any of its entries may be the cause, so the first is retried alone.
+    private boolean goesAlone;
+
+    LineSender(
+            ChatCaller<M> chatCaller,
+            ChannelMetadata channelMetadata,
+            DeliveryContext<M> context,
+            BacklogReport<M> late,
+            Function<OutboxEntry, Map<String, String>> extraMetadata,
+            Consumer<List<OutboxEntry>> onDelivered) {
+        this.chatCaller = chatCaller;
+        this.channelMetadata = channelMetadata;
+        rendering = context.rendering();
+        chat = context.dialect().name();
+        this.late = late;
+        this.context = context;
+        this.extraMetadata = extraMetadata;
+        this.onDelivered = onDelivered;
+    }
+
+    /// Posts the first of these entries and any that can share its message. `onDelivered` is told of them.
+    /// An answer that needs a file is posted for all to read, because no chat shows a file to one person.
+    Instant sendNext(List<OutboxEntry> first) {
+        var entry = first.getFirst();
+        var asker = channelMetadata
+                .originOf(entry.outgoing().place())
+                .filter(_ -> noticeOf(entry).audience() == Notice.Audience.ASKER
+                        && render(entry).file().isEmpty());
+        return asker.isPresent() ? sendPrivately(entry, asker.get()) : sendPublicly(entry, first);
+    }
+
+    private Instant sendPrivately(OutboxEntry entry, CommandOrigin commandOrigin) {
+        var message = refused.map(why -> renderFallback(entry, why))
+                .orElseGet(() -> render(entry).message());
+        return switch (chatCaller.postEphemeral(commandOrigin.user(), commandOrigin.cardIn(), message, entry.at())) {
+            case Result.Done<Boolean> _ -> markDelivered(List.of(entry), Optional.empty());
+            case Result.Later<Boolean>(var pause) -> chatCaller.after(pause);
+            case Result.Refused<Boolean> no
+            when no.reach() == Result.Scope.UNCLEAR && refused.isEmpty() -> {
+                refused = Optional.of(no);
+                yield chatCaller.now();
+            }
+            case Result.Refused<Boolean> no -> {
+                LOG.error(
+                        "outbox entry {} is set aside, nobody was told it: {}. {}",
+                        entry.number(),
+                        no.error(),
+                        no.whatToDo());
+                yield markDelivered(List.of(entry), Optional.empty());
+            }
+        };
+    }
+
+    private Instant sendPublicly(OutboxEntry entry, List<OutboxEntry> first) {
+        var thread = channelMetadata.threadFor(entry.outgoing().place(), noticeOf(entry));
+        var rendered = render(entry);
+        if (alreadySent.isEmpty()) {
+            var until = refused.isPresent()
+                    ? postFallback(entry, thread)
+                    : postBatch(
+                            entry,
+                            first,
+                            rendered.message(),
+                            thread,
+                            rendered.file().isEmpty() && !isSummary(entry));
+            if (until.isPresent()) {
+                return until.get();
+            }
+        }
+        if (rendered.file().isPresent() && refused.isEmpty()) {
+            var until = uploadFile(entry, rendered.file().get(), thread);
+            if (until.isPresent()) {
+                return until.get();
+            }
+        }
+        var carried = alreadySent.map(sent -> sent.key().with()).orElse(List.of());
+        return markDelivered(
+                first.stream()
+                        .filter(one -> one.number() == entry.number() || carried.contains(one.number()))
+                        .toList(),
+                thread);
+    }
+
+    /// Posts the message. Returns empty once it is posted, otherwise the time of the next turn.
+    private Optional<Instant> postBatch(
+            OutboxEntry entry, List<OutboxEntry> first, M message, Optional<String> thread, boolean mayShare) {
+        var together = mayShare && !goesAlone && late.isBehind(entry.at())
+                ? LineBatch.of(first, one -> renderIfJoinable(one, thread), rendering::tryJoin, message)
+                : new LineBatch<>(message, MessageKey.of(entry.number()));
+        return switch (chatCaller.post(thread, false, together::message, together.key(), entry.at())) {
+            case Result.Done<PostedMessage>(var sent) -> {
+                alreadySent = Optional.of(sent);
+                yield Optional.empty();
+            }
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Refused<PostedMessage> _
+            when !together.key().with().isEmpty() -> {
+                goesAlone = true;
+                yield Optional.of(chatCaller.now());
+            }
+            case Result.Refused<PostedMessage> no -> {
+                LOG.error("{} refused outbox entry {}: {}. {}", chat, entry.number(), no.error(), no.whatToDo());
+                refused = Optional.of(no);
+                yield Optional.of(chatCaller.now());
+            }
+        };
+    }
+
+    /// Returns the entry's message if it can be combined with others in that thread.
+    private Optional<M> renderIfJoinable(OutboxEntry entry, Optional<String> thread) {
+        var notice = noticeOf(entry);
+        if (notice.audience() == Notice.Audience.ASKER
+                || notice instanceof Notice.AlreadyAsked
+                || isSummary(entry)
+                || !channelMetadata.threadFor(entry.outgoing().place(), notice).equals(thread)) {
+            return Optional.empty();
+        }
+        var rendered = render(entry);
+        return rendered.file().isEmpty() ? Optional.of(rendered.message()) : Optional.empty();
+    }
+
+    /// The end of a run is a message of its own: people link to it and copy it.
+    private static boolean isSummary(OutboxEntry entry) {
+        return noticeOf(entry) instanceof Notice.RunChanged run && run.state().over();
+    }
+
+    /// Uploads the entry's file. Returns empty if there is nothing left to wait for. All later lines wait for it, so
+    /// it is given up in a chat that takes no files.
+    private Optional<Instant> uploadFile(OutboxEntry entry, Document file, Optional<String> thread) {
+        var root = thread.or(() -> alreadySent.map(PostedMessage::id));
+        var upload = new Upload(
+                chatCaller.channel(), root, file.fileName(), file.title() + " (" + entry.number() + ")", "", "");
+        return switch (chatCaller.upload(
+                upload, FileBody.of(file.text()), MessageKey.of(entry.number(), "file"), entry.at())) {
+            case Result.Done<String> _ -> Optional.empty();
+            case Result.Later<String> _
+            when chatCaller.areUploadsBlocked() -> {
+                LOG.error("{} takes no files; outbox entry {} goes without {}", chat, entry.number(), file.fileName());
+                yield Optional.empty();
+            }
+            case Result.Later<String>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Refused<String> no -> {
+                LOG.error(
+                        "{} refused file {} of outbox entry {}: {}", chat, file.fileName(), entry.number(), no.error());
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /// Posts a refused entry as a plain sentence. If that is refused too, the entry is dropped so that it does not
+    /// block others. Returns empty once the entry is settled.
+    private Optional<Instant> postFallback(OutboxEntry entry, Optional<String> thread) {
+        var why = refused.orElseThrow();
+        var isThreadGone = why.reach() == Result.Scope.THREAD;
+        var plain = renderFallback(entry, why);
+        var key = MessageKey.of(entry.number(), "plain");
+        return switch (chatCaller.post(isThreadGone ? Optional.empty() : thread, false, () -> plain, key, entry.at())) {
+            case Result.Done<PostedMessage> _ -> Optional.empty();
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Refused<PostedMessage> no -> {
+                var until = chatCaller.retryTimeIfUnclear(no, entry.at());
+                if (until.isPresent()) {
+                    refused = Optional.empty();
+                } else {
+                    LOG.error(
+                            "outbox entry {} is set aside, {}; it said: {}",
+                            entry.number(),
+                            no.error(),
+                            noticeOf(entry).text());
+                }
+                yield until;
+            }
+        };
+    }
+
+    /// Builds the fallback text. If the reason for the refusal is unclear, any word of the notice may be the cause.
+    private M renderFallback(OutboxEntry entry, Result.Refused<?> why) {
+        var notice = noticeOf(entry);
+        var words = why.reach() == Result.Scope.UNCLEAR
+                ? FallbackText.summarize(notice)
+                : FallbackText.truncate(notice.text());
+        return rendering.renderText(
+                words + " (" + chat + " refused the whole of it, " + why.error() + "; it is in the record.)");
+    }
+
+    private Instant markDelivered(List<OutboxEntry> entries, Optional<String> thread) {
+        var metadata = new HashMap<String, String>();
+        entries.forEach(entry -> {
+            metadata.putAll(extraMetadata.apply(entry));
+            metadata.putAll(late.countIfLate(entry.at(), entry.number(), 1, thread));
+        });
+        var numbers = entries.stream().map(OutboxEntry::number).toList();
+        channelMetadata.markDelivered(numbers, metadata);
+        alreadySent = Optional.empty();
+        refused = Optional.empty();
+        goesAlone = false;
+        numbers.forEach(called::remove);
+        numbers.forEach(links::remove);
+        onDelivered.accept(entries);
+        return chatCaller.now();
+    }
+
+    private RenderedNotice<M> render(OutboxEntry entry) {
+        var calls = usersToMention(entry);
+        var link = cardLink(entry);
+        try {
+            return noticeOf(entry) instanceof Notice.AlreadyAsked asked && link.isPresent()
+                    ? rendering.renderCardLink(asked, link.get())
+                    : rendering.renderNotice(noticeOf(entry), entry.at(), calls);
+        } catch (RuntimeException e) {
+            LOG.error("outbox entry {} cannot be laid out", entry.number(), e);
+            return RenderedNotice.of(
+                    rendering.renderText(FallbackText.truncate(noticeOf(entry).text())));
+        }
+    }
+
+    private Optional<String> cardLink(OutboxEntry entry) {
+        return noticeOf(entry) instanceof Notice.AlreadyAsked(var card)
+                ? links.computeIfAbsent(
+                        entry.number(),
+                        _ -> channelMetadata.cardMessage(card.run()).flatMap(chatCaller::permalink))
+                : Optional.empty();
+    }
+
+    /// Returns whom to mention when the run needs a person or ends: the asker and the approvers.
+    private List<String> usersToMention(OutboxEntry entry) {
+        if (!(noticeOf(entry) instanceof Notice.RunChanged(var run, _, var state, _))
+                || !(state.over() || state == RunState.NEEDS_PERSON || state == RunState.STOPPED)) {
+            return List.of();
+        }
+        return called.computeIfAbsent(entry.number(), _ -> {
+            var entries = context.journal().entries(run);
+            return Stream.concat(
+                            channelMetadata.requesterOf(run).stream(),
+                            entries.isEmpty()
+                                    ? Stream.empty()
+                                    : Progress.of(entries)
+                                            .peopleIn(context.dialect().chat())
+                                            .stream())
+                    .distinct()
+                    .toList();
+        });
+    }
+
+    private static Notice noticeOf(OutboxEntry entry) {
+        return entry.outgoing().notice();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The one message that shows the last lines of a journal while its step runs, and head and tail when it is over.
+record LiveLogSender<M>(
+        ChatCaller<M> sender, ChannelMetadata threads, ChatRenderer<M> rendering, BacklogReport<M> late) {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveLogSender.class);
+    private static final Duration BETWEEN_EDITS = Duration.ofSeconds(3);
+
+    /// This many edits are reserved for the cards.
+    private static final int RESERVE = 3;
+
+    /// Updates the log of a step that runs.
+    Instant sendNext(PendingHostLog log) {
+        if (log.isShown || log.isFinished) {
+            return NextTurn.NEVER;
+        }
+        if (log.notBefore.isAfter(sender.now())) {
+            return log.notBefore;
+        }
+        if (isTooLate(log)) {
+            return NextTurn.NEVER;
+        }
+        return postOrEdit(log, rendering.renderLiveLog(log.about(), log.lastLines(), log.lineCount()), RESERVE);
+    }
+
+    /// Gives the message its final content.
+    Instant finish(PendingHostLog log, M excerpt) {
+        log.isShown = false;
+        var turn = postOrEdit(log, excerpt, 1);
+        log.isFinished |= log.isShown;
+        return turn;
+    }
+
+    /// Checks whether the log was never shown live and it is too late to start.
+    boolean isTooLate(PendingHostLog log) {
+        return !hasMessage(log) && late.isLate(log.newest());
+    }
+
+    boolean hasMessage(PendingHostLog log) {
+        return threads.liveLogMessage(log.name()).isPresent();
+    }
+
+    private Instant postOrEdit(PendingHostLog log, M message, int reserve) {
+        var tail = threads.liveLogMessage(log.name());
+        var thread = threads.threadRoot(log.about().run());
+        return tail.isPresent()
+                ? afterEdit(log, sender.update(tail.get(), () -> message, reserve, log.newest()))
+                : afterPost(
+                        log,
+                        sender.post(
+                                thread, false, () -> message, MessageKey.of(log.firstEntry(), "tail"), log.begun()));
+    }
+
+    private Instant afterEdit(PendingHostLog log, Result.Certain<String> result) {
+        return switch (result) {
+            case Result.Done<String> _ -> markShown(log);
+            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Refused<String> no -> {
+                LOG.error("the journal of {} is not watched any more: {}", log.name(), no.error());
+                threads.store(Map.of("tail/" + log.name(), ""));
+                log.isFinished = true;
+                yield sender.now();
+            }
+        };
+    }
+
+    private Instant afterPost(PendingHostLog log, Result.Certain<PostedMessage> result) {
+        return switch (result) {
+            case Result.Done<PostedMessage>(var sent) -> {
+                threads.store(Map.of("tail/" + log.name(), threads.withChannel(sent.id())));
+                yield sent.wasFound() ? sender.now() : markShown(log);
+            }
+            case Result.Later<PostedMessage>(var pause) -> sender.after(pause);
+            case Result.Refused<PostedMessage> no -> {
+                LOG.error("the journal of {} is not watched: {}", log.name(), no.error());
+                log.isFinished = true;
+                yield sender.now();
+            }
+        };
+    }
+
+    private Instant markShown(PendingHostLog log) {
+        log.isShown = true;
+        log.notBefore = sender.now().plus(BETWEEN_EDITS);
+        return sender.now();
+    }
+}

@@ -1,0 +1,251 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.channel.ChatCaller.PostedMessage;
+import dev.quorate.core.delivery.chat.ChatClient.Upload;
+import dev.quorate.core.delivery.chat.ChatRenderer;
+import dev.quorate.core.delivery.chat.ConcatenatedBody;
+import dev.quorate.core.delivery.chat.FileBody;
+import dev.quorate.core.delivery.chat.MessageKey;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.layout.Document;
+import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Uploads the journals of finished steps: one file for each host and step or, if they are late, one for all waiting
+/// journals of the run. Chats limit uploads, and hundreds of steps may pile up in an outage.
+final class LogFileUploader<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFileUploader.class);
+
+    /// A file with several journals is put together in memory.
+    private static final long MOST_LINES = 100_000;
+
+    private static final long MOST_CHARACTERS = 8L << 20;
+
+    /// The file being uploaded. `message` is posted in the thread for journals that were not shown live. `text` holds
+    /// the lines if the file has a single journal.
+    private record PendingUpload<M>(
+            List<PendingHostLog> logs,
+            LogFileRange extent,
+            Optional<M> message,
+            M excerpt,
+            Optional<LogFileContent> text,
+            Document document) {
+        PendingHostLog first() {
+            return logs.getFirst();
+        }
+
+        FileBody body() {
+            var written = FileBody.of(document.text());
+            return text.<FileBody>map(lines -> ConcatenatedBody.of(lines.body(), written))
+                    .orElse(written);
+        }
+
+        RunId run() {
+            return first().about().run();
+        }
+    }
+
+    private final ChatCaller<M> chatCaller;
+    private final ChannelMetadata channelMetadata;
+    private final ChatRenderer<M> rendering;
+    private final BacklogReport<M> late;
+    private final DeliveryContext<M> context;
+    private final LiveLogSender<M> liveLog;
+    private Optional<PendingUpload<M>> current = Optional.empty();
+
+    LogFileUploader(
+            ChatCaller<M> chatCaller,
+            ChannelMetadata channelMetadata,
+            DeliveryContext<M> context,
+            BacklogReport<M> late,
+            LiveLogSender<M> liveLog) {
+        this.chatCaller = chatCaller;
+        this.channelMetadata = channelMetadata;
+        rendering = context.rendering();
+        this.late = late;
+        this.context = context;
+        this.liveLog = liveLog;
+    }
+
+    /// `over` holds the logs of all finished steps, in order, at least one. `done` receives the delivered ones.
+    Instant sendNext(List<PendingHostLog> over, Consumer<List<PendingHostLog>> done) {
+        if (current.isEmpty()) {
+            current = Optional.of(prepareNextFile(over));
+        }
+        var file = current.get();
+        if (file.message().isPresent()) {
+            return announceLateLogs(file, file.message().get()).orElseGet(() -> upload(file, done));
+        }
+        var log = file.first();
+        if (!log.isFinished && !liveLog.isTooLate(log)) {
+            return liveLog.finish(log, file.excerpt());
+        }
+        return upload(file, done);
+    }
+
+    /// Picks the next file. An upload interrupted by a restart goes first: only it can already be in the chat.
+    private PendingUpload<M> prepareNextFile(List<PendingHostLog> over) {
+        var known =
+                over.stream().filter(log -> findStoredRange(log).isPresent()).findFirst();
+        var first = known.orElse(over.getFirst());
+        var ofRun = over.stream()
+                .filter(log -> log.about().run().equals(first.about().run()))
+                .toList();
+        var logFileRange = known.flatMap(this::findStoredRange).orElseGet(() -> chooseRange(ofRun));
+        return logFileRange.isAlone()
+                ? alone(first, logFileRange)
+                : combinedUpload(
+                        ofRun.stream()
+                                .filter(log -> log.overAt() <= logFileRange.upTo())
+                                .toList(),
+                        logFileRange);
+    }
+
+    private Optional<LogFileRange> findStoredRange(PendingHostLog log) {
+        return channelMetadata
+                .pendingLogFile(log.about().run())
+                .filter(logFileRange -> logFileRange.first() == log.firstEntry());
+    }
+
+    /// Decides which of these logs share one file. A log that was shown live gets its own, because it already has a
+    /// message. So does a log that is too long for outbox entries.
+    private LogFileRange chooseRange(List<PendingHostLog> ofRun) {
+        var first = ofRun.getFirst();
+        var upTo = 0L;
+        if (late.isLate(first.newest())) {
+            var end = findRangeEndLogUpload(ofRun);
+            upTo = ofRun.stream()
+                    .mapToLong(PendingHostLog::overAt)
+                    .filter(overAt -> overAt < end)
+                    .max()
+                    .orElse(0);
+        }
+        var logFileRange = new LogFileRange(first.firstEntry(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
+        channelMetadata.store(Map.of("file/" + first.about().run(), logFileRange.toMetadata()));
+        return logFileRange;
+    }
+
+    /// Returns the outbox entry at which the file stops. The step that it ended is left out, for all of its hosts.
+    private long findRangeEndLogUpload(List<PendingHostLog> ofRun) {
+        var lines = 0L;
+        var characters = 0L;
+        for (var log : ofRun) {
+            lines += log.lineCount();
+            characters += log.characterCount();
+            if (liveLog.hasMessage(log) || log.isSpilled() || lines > MOST_LINES || characters > MOST_CHARACTERS) {
+                return log.overAt();
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private PendingUpload<M> alone(PendingHostLog log, LogFileRange logFileRange) {
+        var dialect = context.dialect();
+        var text = new LogFileContent(
+                log.readPieces(context),
+                context.spool(),
+                dialect.name(),
+                dialect.limits().largestFile());
+        return new PendingUpload<>(
+                List.of(log),
+                logFileRange,
+                Optional.empty(),
+                rendering.renderExcerpt(log.about(), log.excerptLines(), log.lineCount()),
+                Optional.of(text),
+                rendering.describeLogFile(log.about(), log.lineCount(), text.sha256()));
+    }
+
+    private PendingUpload<M> combinedUpload(List<PendingHostLog> logs, LogFileRange logFileRange) {
+        List<HostJournal> output =
+                logs.stream().map(log -> log.readAllLines(context)).toList();
+        var rendered = rendering.renderLateLogs(output);
+        return new PendingUpload<>(
+                logs,
+                logFileRange,
+                Optional.of(rendered.message()),
+                rendered.message(),
+                Optional.empty(),
+                rendered.file().orElseThrow());
+    }
+
+    /// Posts the message for late journals. Returns empty if it is posted or never will be.
+    private Optional<Instant> announceLateLogs(PendingUpload<M> file, M message) {
+        var metadataKey = "late/" + file.run();
+        var value = String.valueOf(file.extent().first());
+        if (channelMetadata.get(metadataKey).filter(value::equals).isPresent()) {
+            return Optional.empty();
+        }
+        var key = MessageKey.of(file.extent().first(), "late");
+        return switch (chatCaller.post(
+                channelMetadata.threadRoot(file.run()),
+                false,
+                () -> message,
+                key,
+                file.first().begun())) {
+            case Result.Done<PostedMessage> _ -> {
+                channelMetadata.store(Map.of(metadataKey, value));
+                yield Optional.of(chatCaller.now());
+            }
+            case Result.Later<PostedMessage>(var pause) -> Optional.of(chatCaller.after(pause));
+            case Result.Refused<PostedMessage> no -> {
+                LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
+                channelMetadata.store(Map.of(metadataKey, value));
+                yield Optional.of(chatCaller.now());
+            }
+        };
+    }
+
+    private Instant upload(PendingUpload<M> file, Consumer<List<PendingHostLog>> done) {
+        if (file.text().filter(text -> !text.isReadable()).isPresent()) {
+            current = Optional.empty();
+            return chatCaller.now();
+        }
+        var document = file.document();
+        var first = file.extent().first();
+        var upload = new Upload(
+                chatCaller.channel(),
+                channelMetadata.threadRoot(file.run()),
+                document.fileName(),
+                document.title() + " (from " + first + ")",
+                "",
+                "");
+        return switch (chatCaller.upload(
+                upload, file.body(), MessageKey.of(first, "log"), file.first().begun())) {
+            case Result.Done<String> _ -> markDelivered(file, done);
+            case Result.Later<String>(var pause) -> chatCaller.after(pause);
+            case Result.Refused<String> no -> {
+                LOG.error(
+                        "{} refused the file {}: {}. Its lines are in the record.",
+                        context.dialect().name(),
+                        document.fileName(),
+                        no.error());
+                yield markDelivered(file, done);
+            }
+        };
+    }
+
+    private Instant markDelivered(PendingUpload<M> file, Consumer<List<PendingHostLog>> done) {
+        var metadata = new HashMap<String, String>();
+        var thread = channelMetadata.threadRoot(file.run());
+        for (var log : file.logs()) {
+            metadata.putAll(late.countIfLate(log.newest(), log.lastEntry(), log.lineCount(), thread));
+            if (liveLog.hasMessage(log)) {
+                metadata.put("tail/" + log.name(), "");
+            }
+        }
+        metadata.put("file/" + file.run(), "");
+        channelMetadata.markDelivered(
+                file.logs().stream().flatMap(log -> log.entries().stream()).toList(), metadata);
+        done.accept(file.logs());
+        current = Optional.empty();
+        return chatCaller.now();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.channel.LogFileContent.Piece;
+import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.HostOutput;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.GapMarker;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.Slice;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The journal of a host during one attempt at a step. Only an excerpt is kept here: the outbox entries stay in the
+/// outbox until the file with all lines is uploaded.
+final class PendingHostLog {
+    /// This many first lines are shown, and as many last ones.
+    private static final int SHOWN = 20;
+    private static final int PAGE = 500;
+
+    /// Limits the remarks about gaps that are kept from the hidden middle lines.
+    private static final int MOST_REMARKS = 10;
+
+    private final Notice.HostLines about;
+    private final List<Long> entries = new ArrayList<>();
+    private final List<String> first = new ArrayList<>();
+    private final Deque<String> last = new ArrayDeque<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<String, String> errors = new LinkedHashMap<>();
+    private final Instant begun;
+    private Instant newest;
+    private long lines;
+    private long left;
+    private long characters;
+    private boolean isSpilled;
+
+    /// The outbox entry that ended the step; 0 while the step is running.
+    private long overAt;
+
+    /// Whether the live log is up to date.
+    boolean isShown;
+
+    /// True when no more edits are due.
+    boolean isFinished;
+
+    Instant notBefore = Instant.MIN;
+
+    PendingHostLog(OutboxEntry first, Notice.HostLines about) {
+        this.about = about;
+        begun = first.at();
+        newest = first.at();
+    }
+
+    static String name(RunId run, Mark mark) {
+        return run + "/" + (mark.isBack() ? "-" : "") + mark.step();
+    }
+
+    String name() {
+        return name(about.run(), about.mark());
+    }
+
+    Notice.HostLines about() {
+        return about;
+    }
+
+    void add(OutboxEntry entry, Notice.HostLines output, Optional<Slice> slice) {
+        entries.add(entry.number());
+        newest = entry.at();
+        lines += slice.map(Slice::received).orElse((long) output.lines().size());
+        left += slice.map(Slice::left).orElse(0L);
+        isSpilled |= slice.isPresent();
+        isShown = false;
+        output.lines().forEach(this::add);
+    }
+
+    private void add(String line) {
+        characters += line.length();
+        if (first.size() < SHOWN && !isSpilled) {
+            first.add(line);
+            return;
+        }
+        last.addLast(line);
+        if (last.size() > SHOWN) {
+            var hidden = last.removeFirst();
+            if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
+                remarks.add(hidden);
+            } else if (errors.size() < MOST_REMARKS && HostOutput.isError(hidden)) {
+                errors.putIfAbsent(HostOutput.kind(hidden), hidden);
+            }
+        }
+    }
+
+    /// Marks the step as ended by this outbox entry. Later entries belong to another attempt.
+    void end(long entry) {
+        overAt = entry;
+    }
+
+    boolean isOver() {
+        return overAt > 0;
+    }
+
+    long overAt() {
+        return overAt;
+    }
+
+    boolean isOpenFor(OutboxEntry entry) {
+        return !isOver() || entry.number() < overAt;
+    }
+
+    List<Long> entries() {
+        return List.copyOf(entries);
+    }
+
+    long firstEntry() {
+        return entries.getFirst();
+    }
+
+    long lastEntry() {
+        return entries.getLast();
+    }
+
+    List<String> lastLines() {
+        var some = excerptLines();
+        return some.subList(Math.max(0, some.size() - SHOWN), some.size());
+    }
+
+    /// Returns the first and last lines, or all if they are few. Between them go errors and our remarks on gaps.
+    List<String> excerptLines() {
+        var some = new ArrayList<>(first);
+        some.addAll(errors.values());
+        some.addAll(remarks);
+        if (left > 0) {
+            some.add(GapMarker.of(left + " lines came that were not kept; read them on the host"));
+        }
+        some.addAll(last);
+        return List.copyOf(some);
+    }
+
+    /// Whether most of the journal is stored outside the outbox entries.
+    boolean isSpilled() {
+        return isSpilled;
+    }
+
+    /// Counts the characters that are in outbox entries.
+    long characterCount() {
+        return characters;
+    }
+
+    long lineCount() {
+        return lines;
+    }
+
+    Instant begun() {
+        return begun;
+    }
+
+    Instant newest() {
+        return newest;
+    }
+
+    /// All lines that are in outbox entries.
+    HostJournal readAllLines(DeliveryContext<?> context) {
+        var all = new ArrayList<String>();
+        readPieces(context).forEach(piece -> {
+            if (piece instanceof Piece.InOutbox(var said)) {
+                all.addAll(said);
+            }
+        });
+        return new HostJournal(about, all);
+    }
+
+    /// Returns the whole journal as pieces, read from the outbox entries.
+    List<Piece> readPieces(DeliveryContext<?> context) {
+        var all = new ArrayList<Piece>();
+        var after = firstEntry() - 1;
+        while (after < lastEntry()) {
+            var page = context.outbox().pending(context.dialect().chat(), after, PAGE);
+            if (page.isEmpty()) {
+                break;
+            }
+            page.stream()
+                    .filter(entry -> entry.number() <= lastEntry())
+                    .map(entry -> entry.outgoing().notice())
+                    .forEach(notice -> {
+                        if (notice instanceof Notice.HostLines output && belongsTo(output)) {
+                            all.add(new Piece.InOutbox(output.lines()));
+                        } else if (notice instanceof Notice.HostSpill(var shown, var slice) && belongsTo(shown)) {
+                            all.add(new Piece.InSpool(slice));
+                        }
+                    });
+            after = page.getLast().number();
+        }
+        return all;
+    }
+
+    boolean belongsTo(Notice.HostLines output) {
+        return output.run().equals(about.run())
+                && output.mark().equals(about.mark())
+                && output.host().equals(about.host());
+    }
+}

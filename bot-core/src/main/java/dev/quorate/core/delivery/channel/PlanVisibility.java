@@ -1,0 +1,67 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.RunId;
+import java.util.List;
+import java.util.Map;
+
+/// Where the whole plan can be read in a chat. It is stored with the run.
+public sealed interface PlanVisibility {
+    /// No message shows all of it, or none is known to.
+    record Nowhere() implements PlanVisibility {}
+
+    record OnCard() implements PlanVisibility {}
+
+    /// The chat accepted the file with the whole plan but has not shown it yet.
+    ///
+    /// - `entry`: the outbox entry named in the file's title
+    record Sent(long entry) implements PlanVisibility {}
+
+    /// The plan is in these messages of the card's thread: one with a file, or those that have it in parts.
+    record InThread(List<String> ids) implements PlanVisibility {}
+
+    /// The card or the file is missing or not as it should be. The card must be shown again.
+    record Missing() implements PlanVisibility {}
+
+    private static String key(RunId run) {
+        return "whole/" + run;
+    }
+
+    static PlanVisibility load(Outbox outbox, String chat, RunId run) {
+        return outbox.metadata(chat, key(run)).map(PlanVisibility::parse).orElseGet(Nowhere::new);
+    }
+
+    /// Earlier versions wrote `file` and no id. That is a message which cannot be found, so it is posted again before
+    /// anybody approves.
+    private static PlanVisibility parse(String stored) {
+        var space = stored.indexOf(' ');
+        var rest = stored.substring(space + 1);
+        return switch (space < 0 ? stored : stored.substring(0, space)) {
+            case "card" -> new OnCard();
+            case "sent" -> new Sent(Long.parseLong(rest));
+            case "at" -> new InThread(List.of(rest.split(" ")));
+            case "file", "missing" -> new Missing();
+            default -> new Nowhere();
+        };
+    }
+
+    /// Returns what to remember with the run.
+    default Map<String, String> toMetadata(RunId run) {
+        return Map.of(
+                key(run),
+                switch (this) {
+                    case Nowhere _ -> "nowhere";
+                    case OnCard _ -> "card";
+                    case Sent(var entry) -> "sent " + entry;
+                    case InThread(var ids) -> "at " + String.join(" ", ids);
+                    case Missing _ -> "missing";
+                });
+    }
+
+    default boolean showsWholePlan() {
+        return switch (this) {
+            case OnCard _, InThread _ -> true;
+            case Nowhere _, Sent _, Missing _ -> false;
+        };
+    }
+}

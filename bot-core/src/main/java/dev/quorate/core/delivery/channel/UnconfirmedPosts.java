@@ -1,0 +1,58 @@
+package dev.quorate.core.delivery.channel;
+
+import dev.quorate.core.delivery.chat.MessageKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Tracks the messages that may or may not have been posted: those whose call broke off and, after a restart, those
+/// that were in flight when the previous process ended.
+final class UnconfirmedPosts {
+    /// Our clock may be this far ahead of the chat's, or be set by this much while a post is unconfirmed.
+    private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(15);
+
+    /// The parts that are sent in order, so only the first of each can have been in flight.
+    private static final Set<String> IN_ORDER = Set.of("", "log");
+
+    private final Map<String, Instant> interrupted = new HashMap<>();
+    private final Set<String> settled = new HashSet<>();
+    private long lastBefore;
+
+    /// Outbox entries up to this one were there before this process.
+    void markFromEarlierStart(long entry) {
+        lastBefore = Math.max(lastBefore, entry);
+    }
+
+    void markInterrupted(MessageKey key, Instant now) {
+        interrupted.putIfAbsent(key.messageName(), now.minus(CLOCKS_DIFFER));
+    }
+
+    /// Returns the earliest time at which the message may have been posted, or empty if it cannot have been.
+    Optional<Instant> maybePostedSince(MessageKey key, Instant written) {
+        var found = Optional.ofNullable(interrupted.get(key.messageName()));
+        return found.isPresent() || key.entry() > lastBefore || settled.contains(settlementKey(key))
+                ? found
+                : Optional.of(minusClockSkew(written));
+    }
+
+    /// Marks a message as settled: it is known not to exist, or it exists and has been handled.
+    void settle(MessageKey key) {
+        interrupted.remove(key.messageName());
+        if (key.entry() <= lastBefore) {
+            settled.add(settlementKey(key));
+        }
+    }
+
+    /// Returns the earliest time that the chat's clock may have shown when the entry was written.
+    static Instant minusClockSkew(Instant written) {
+        return written.minus(CLOCKS_DIFFER);
+    }
+
+    private static String settlementKey(MessageKey key) {
+        return IN_ORDER.contains(key.part()) ? key.part() : key.messageName();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.core.delivery.channel;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// The pause after failed uploads. Files can go to another host than messages, and a proxy can block only that one.
+/// So a failed upload pauses uploads, not the channel.
+final class UploadBackoff {
+    private static final Duration FIRST = Duration.ofSeconds(1);
+
+    /// The pause doubles this often, up to 64 s. An upload that hangs holds up the channel until its deadline.
+    private static final int DOUBLINGS = 6;
+
+    private static final int BLOCKED_AFTER = 4;
+
+    private int failures;
+    private Instant until = Instant.MIN;
+
+    Instant pausedUntil() {
+        return until;
+    }
+
+    /// Returns when to try again.
+    Instant onFailure(Instant now) {
+        until = now.plus(FIRST.multipliedBy(1L << Math.min(failures++, DOUBLINGS)));
+        return until;
+    }
+
+    void onAnswer() {
+        failures = 0;
+    }
+
+    boolean isFailing() {
+        return failures > 0;
+    }
+
+    /// True if uploads fail while other calls succeed. The sender repeats an upload only after another call worked.
+    boolean isBlocked(Instant now) {
+        return failures >= BLOCKED_AFTER && now.isBefore(until);
+    }
+}

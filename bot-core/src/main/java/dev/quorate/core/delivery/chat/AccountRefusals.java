@@ -1,0 +1,49 @@
+package dev.quorate.core.delivery.chat;
+
+import dev.quorate.core.plan.Refusal;
+import java.util.Optional;
+
+/// The refusals for an account or a room that a chat does not confirm as eligible.
+///
+/// - `chat`: as people call it
+/// - `room`: the sentence that says where to go instead
+public record AccountRefusals(String chat, String room) {
+    /// The chat did not answer a question. Caches keep no exception, so the next one is asked again.
+    public static final class LookupException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final String error;
+
+        public LookupException(String why) {
+            this(why, "");
+        }
+
+        /// - `error`: the chat's own word
+        public LookupException(String why, String error) {
+            super(why);
+            this.error = error;
+        }
+
+        public String error() {
+            return error;
+        }
+    }
+
+    public static Optional<Refusal> refuse(String why, String instead) {
+        return Optional.of(new Refusal("I did not count this.", why, instead));
+    }
+
+    public Optional<Refusal> inDirectMessage() {
+        return refuse("Nothing is decided in direct messages: nobody else would see it.", room);
+    }
+
+    public Optional<Refusal> inUnknownRoom() {
+        return refuse("It was not said in a place of " + chat + " that I know.", room);
+    }
+
+    public Optional<Refusal> afterFailedLookup(LookupException failure) {
+        return refuse(
+                chat + " did not tell me who this account is and where this was said: " + failure.getMessage() + ".",
+                "Say it again in a minute. If that fails too, run `quorate check` on the bot's host.");
+    }
+}

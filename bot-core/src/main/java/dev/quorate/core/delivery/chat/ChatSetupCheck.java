@@ -1,0 +1,39 @@
+package dev.quorate.core.delivery.chat;
+
+import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// The base of the checks that `quorate check` makes in a chat. It collects their results.
+public abstract class ChatSetupCheck {
+    /// More rooms would take longer than people wait, and could use up a running bot's lookups for that minute.
+    private static final int MOST_ROOMS = 20;
+
+    private final List<SetupCheckResult> results = new ArrayList<>();
+
+    protected final List<SetupCheckResult> results() {
+        return List.copyOf(results);
+    }
+
+    /// `adviceForOthers` is reported if there are too many rooms to check.
+    protected final void checkRooms(List<String> channels, Consumer<String> check, String adviceForOthers) {
+        channels.stream().limit(MOST_ROOMS).forEach(check);
+        if (channels.size() > MOST_ROOMS) {
+            reportPoor(
+                    "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried", adviceForOthers);
+        }
+    }
+
+    protected final void reportGood(String what) {
+        results.add(new SetupCheckResult(Grade.GOOD, what, ""));
+    }
+
+    protected final void reportPoor(String what, String instead) {
+        results.add(new SetupCheckResult(Grade.POOR, what, instead));
+    }
+
+    protected final void reportBad(String what, String instead) {
+        results.add(new SetupCheckResult(Grade.BAD, what, instead));
+    }
+}

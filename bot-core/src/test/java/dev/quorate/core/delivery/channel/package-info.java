@@ -1,0 +1,4 @@
+@NullMarked
+package dev.quorate.core.delivery.channel;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.quorate.core.delivery.chat;
+
+import org.jspecify.annotations.NullMarked;
