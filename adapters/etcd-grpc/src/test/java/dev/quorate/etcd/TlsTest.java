@@ -217,7 +217,7 @@ final class TlsTest {
                             List.of(),
                             List.of())
                     .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
-            var findings = Detectors.in(seen);
+            var findings = Detectors.runAll(seen);
             assertThat(findings).hasSize(1);
             return findings.getFirst().code().id() + " " + findings.getFirst().summary();
         }

@@ -35,7 +35,7 @@ public final class Advisor {
     }
 
     public Advice advise() {
-        return adviseOn(Findings.in(seen));
+        return adviseOn(Findings.detect(seen));
     }
 
     /// `found` are findings of this observation, in the order in which to act on them.
@@ -45,7 +45,7 @@ public final class Advisor {
                 found.stream()
                         .map(finding -> finding.matters() ? checkCures(finding) : forNotes.checkCures(finding))
                         .toList(),
-                AdviceOrder.next(
+                AdviceOrder.findNext(
                                 found,
                                 finding -> !checkCures(finding).cures().isEmpty(),
                                 finding -> !isRefused(finding.cures().getFirst()))

@@ -1,17 +1,17 @@
 package dev.quorate.core.cluster;
 
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.FindingText;
 import java.util.Optional;
 
 /// Why etcd does not work on a host, and what to do about it.
 ///
-/// @deprecated Use [Obstacles#on], whose finding also has a code and evidence.
+/// @deprecated Use [BlockingFindings#findOnHost], whose finding also has a code and evidence.
 @Deprecated
 public record Diagnosis(String why, String cure) {
 
     public static Optional<Diagnosis> of(ClusterState seen, HostView.Reached host) {
-        return Obstacles.on(host.address(), seen)
+        return BlockingFindings.findOnHost(host.address(), seen)
                 .map(found -> new Diagnosis(found.summary(), FindingText.advice(found)));
     }
 

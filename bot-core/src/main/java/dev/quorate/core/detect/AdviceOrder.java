@@ -1,6 +1,10 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.data.DataLossDetector;
+import dev.quorate.core.detect.data.SplitClusterDetector;
+import dev.quorate.core.detect.host.UnreachableHostDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Subject;
@@ -9,16 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// The order of advice. Findings are sorted by their [Priority], and [#next] picks the one to act on.
+/// The order of advice. Findings are sorted by their [Priority], and [#findNext] picks the one to act on.
 public final class AdviceOrder {
     private AdviceOrder() {}
 
     /// From first to last.
     private enum Priority {
         /// A fault of the bot makes all else doubtful, and no plan can run beside one that has halted.
-        /// [StandingRun] chooses between `retry` and `abort`.
+        /// [HaltedRunCures] chooses between `retry` and `abort`.
         BOT_OR_OPEN_RUN,
-        /// Any other repair could lose data now. [LostQuorum] first asks for hosts that are away, then advises a
+        /// Any other repair could lose data now. [QuorumLoss] first asks for hosts that are away, then advises a
         /// recovery, and a restore last.
         DATA_AT_STAKE,
         /// A cause on a host or in the cluster. Curing it may bring the quorum back without loss.
@@ -35,8 +39,8 @@ public final class AdviceOrder {
         OWN_SLOWNESS
     }
 
-    private static Priority priority(Finding finding) {
-        if (SlowBot.isNote(finding)) {
+    private static Priority priorityOf(Finding finding) {
+        if (SlowBotDetector.isSlownessNote(finding)) {
             return Priority.OWN_SLOWNESS;
         }
         if (!finding.matters()) {
@@ -49,20 +53,20 @@ public final class AdviceOrder {
             return Priority.BOT_OR_OPEN_RUN;
         }
         if (List.of(
-                        MissingData.AHEAD,
-                        MissingData.LOST,
-                        LostQuorum.LOST,
-                        LostQuorum.HOSTS_AWAY,
-                        LostQuorum.ALL_MOVED,
-                        SplitCluster.SPLIT,
-                        Unexplained.UNCLEAR)
+                        DataLossDetector.AHEAD,
+                        DataLossDetector.LOST,
+                        QuorumLoss.LOST,
+                        QuorumLoss.HOSTS_AWAY,
+                        QuorumLoss.ALL_MOVED,
+                        SplitClusterDetector.SPLIT,
+                        UnexplainedFaults.UNCLEAR)
                 .contains(finding.code())) {
             return Priority.DATA_AT_STAKE;
         }
-        if (finding.code().equals(LostQuorum.WAITING)) {
+        if (finding.code().equals(QuorumLoss.WAITING)) {
             return finding.cures().isEmpty() ? Priority.WAITING_FOR_MEMBERS : Priority.LOST_QUORUM;
         }
-        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE)
+        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHostDetector.CODE)
                 ? Priority.HOST_AWAY_OR_UNKNOWN_CAUSE
                 : Priority.KNOWN_CAUSE;
     }
@@ -74,7 +78,7 @@ public final class AdviceOrder {
     /// 3. or else the first of all. Slow and unexplained members only get their turn here.
     ///
     /// Snapshots wait until nothing else matters.
-    public static Optional<Finding> next(
+    public static Optional<Finding> findNext(
             List<Finding> sorted, Predicate<Finding> hasCure, Predicate<Finding> worksNow) {
         var needsRepair = sorted.stream().anyMatch(finding -> isBefore(finding, Priority.SNAPSHOTS));
         var curable = sorted.stream()
@@ -91,10 +95,10 @@ public final class AdviceOrder {
     }
 
     /// For somebody who asks about one host: the findings of other hosts wait, unless they put data at stake.
-    public static List<Finding> preferring(Address host, List<Finding> sorted) {
+    public static List<Finding> preferHost(Address host, List<Finding> sorted) {
         return sorted.stream()
                 .sorted(Comparator.comparing((Finding finding) ->
-                                isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priority(finding))
+                                isBefore(finding, Priority.SNAPSHOTS) ? Priority.KNOWN_CAUSE : priorityOf(finding))
                         .thenComparing(finding -> finding.subject() instanceof Subject.Host
                                 && !finding.isOn(host)
                                 && !isBefore(finding, Priority.KNOWN_CAUSE)))
@@ -102,10 +106,10 @@ public final class AdviceOrder {
     }
 
     static Comparator<Finding> comparator() {
-        return Comparator.comparing(AdviceOrder::priority).thenComparing(Finding::severity);
+        return Comparator.comparing(AdviceOrder::priorityOf).thenComparing(Finding::severity);
     }
 
     private static boolean isBefore(Finding finding, Priority other) {
-        return priority(finding).compareTo(other) < 0;
+        return priorityOf(finding).compareTo(other) < 0;
     }
 }

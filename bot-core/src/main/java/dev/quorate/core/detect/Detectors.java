@@ -1,6 +1,76 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.bot.BotLoginDetector;
+import dev.quorate.core.detect.bot.BotNetworkDetector;
+import dev.quorate.core.detect.bot.DamagedSnapshotDetector;
+import dev.quorate.core.detect.bot.HostLoginDetector;
+import dev.quorate.core.detect.bot.OpenRunDetector;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.bot.SnapshotFaultDetector;
+import dev.quorate.core.detect.bot.SshRouteDetector;
+import dev.quorate.core.detect.certificates.BotCertificateDetector;
+import dev.quorate.core.detect.certificates.CertificateExpiryDetector;
+import dev.quorate.core.detect.certificates.CertificateMismatchDetector;
+import dev.quorate.core.detect.certificates.StaleCertificateDetector;
+import dev.quorate.core.detect.certificates.UnreadCaDetector;
+import dev.quorate.core.detect.data.ChangedDataDirCause;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.DataLossDetector;
+import dev.quorate.core.detect.data.DeletedKeysDetector;
+import dev.quorate.core.detect.data.ForeignDataCause;
+import dev.quorate.core.detect.data.InconsistencyDetector;
+import dev.quorate.core.detect.data.QuotaDetector;
+import dev.quorate.core.detect.data.QuotaForecastDetector;
+import dev.quorate.core.detect.data.SnapshotHashDetector;
+import dev.quorate.core.detect.data.SplitClusterDetector;
+import dev.quorate.core.detect.data.WipedDataCause;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.host.BadSettingsCause;
+import dev.quorate.core.detect.host.BlockedPeerPortCause;
+import dev.quorate.core.detect.host.ClockSkewDetector;
+import dev.quorate.core.detect.host.DnsFailureCause;
+import dev.quorate.core.detect.host.FrozenProcessCause;
+import dev.quorate.core.detect.host.FullDiskCause;
+import dev.quorate.core.detect.host.KubeletCause;
+import dev.quorate.core.detect.host.LostAddressCause;
+import dev.quorate.core.detect.host.LowDiskDetector;
+import dev.quorate.core.detect.host.MissingFileCause;
+import dev.quorate.core.detect.host.OutOfMemoryCause;
+import dev.quorate.core.detect.host.PortOrLockCause;
+import dev.quorate.core.detect.host.ReadyNotificationCause;
+import dev.quorate.core.detect.host.RefusedDataDirCause;
+import dev.quorate.core.detect.host.StartTimeoutCause;
+import dev.quorate.core.detect.host.StoppedUnitCause;
+import dev.quorate.core.detect.host.TerminatedPodCause;
+import dev.quorate.core.detect.host.UnmountedDiskCause;
+import dev.quorate.core.detect.host.UnmountedDiskDetector;
+import dev.quorate.core.detect.host.UnreachableHostDetector;
+import dev.quorate.core.detect.host.UnwritableDiskCause;
+import dev.quorate.core.detect.host.WebProxyCause;
+import dev.quorate.core.detect.host.WrongOwnerCause;
+import dev.quorate.core.detect.host.WrongVersionCause;
+import dev.quorate.core.detect.load.BacklogDetector;
+import dev.quorate.core.detect.load.CpuStarvationDetector;
+import dev.quorate.core.detect.load.FlappingLeaderDetector;
+import dev.quorate.core.detect.load.HeavyClientDetector;
+import dev.quorate.core.detect.load.MissingMetricsDetector;
+import dev.quorate.core.detect.load.OpenFilesDetector;
+import dev.quorate.core.detect.load.PacketDropDetector;
+import dev.quorate.core.detect.load.SlowDiskDetector;
+import dev.quorate.core.detect.load.SlowNetworkDetector;
+import dev.quorate.core.detect.members.ClientUrlDetector;
+import dev.quorate.core.detect.members.EvenVotersDetector;
+import dev.quorate.core.detect.members.JsonGatewayDetector;
+import dev.quorate.core.detect.members.LearnerDetector;
+import dev.quorate.core.detect.members.LeftoverMemberDetector;
+import dev.quorate.core.detect.members.MissingMembersDetector;
+import dev.quorate.core.detect.members.PeerSchemeDetector;
+import dev.quorate.core.detect.members.PeerUrlDetector;
+import dev.quorate.core.detect.members.UnstartedMemberDetector;
+import dev.quorate.core.detect.members.VersionDetector;
+import dev.quorate.core.detect.start.RepairLeftoverDetector;
+import dev.quorate.core.detect.start.RestartRiskDetector;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import java.util.Comparator;
@@ -13,61 +83,61 @@ public final class Detectors {
     public static List<Detector> all() {
         return List.of(
                 // Runs and copies
-                new OwnRun(),
-                new MissingData(),
-                new DifferentData(),
-                new FewMembers(),
-                new UncheckedHost(),
+                new OpenRunDetector(),
+                new DataLossDetector(),
+                new InconsistencyDetector(),
+                new MissingMembersDetector(),
+                new HostLoginDetector(),
                 // The bot
-                new SlowBot(),
-                new BotWay(),
-                new BotCertificates(),
-                new BotLogin(),
-                new BotNetwork(),
+                new SlowBotDetector(),
+                new SshRouteDetector(),
+                new BotCertificateDetector(),
+                new BotLoginDetector(),
+                new BotNetworkDetector(),
                 // The cluster
-                new DeletedKeys(),
-                new Quota(),
-                new Growth(),
-                new KnownBugs(),
-                new DamagedSnapshot(),
-                new GatewayOff(),
+                new DeletedKeysDetector(),
+                new QuotaDetector(),
+                new QuotaForecastDetector(),
+                new VersionDetector(),
+                new DamagedSnapshotDetector(),
+                new JsonGatewayDetector(),
                 // Hosts
-                new UnreachableHost(),
-                new FirstCause(ofDownMembers()),
-                new UnheardReady.WhileUp(),
-                new DroppedPackets(),
-                new RunningBesideDisk(),
-                new RepairLeftovers(),
-                new NextStart(),
-                new AlmostFullDisk(),
-                new ClockSkew(),
+                new UnreachableHostDetector(),
+                new DownMemberDetector(causesOfDownMembers()),
+                new ReadyNotificationCause.WhileUpDetector(),
+                new PacketDropDetector(),
+                new UnmountedDiskDetector(),
+                new RepairLeftoverDetector(),
+                new RestartRiskDetector(),
+                new LowDiskDetector(),
+                new ClockSkewDetector(),
                 // Certificates
-                new CertificateDates(),
-                new CertificateFit(),
-                new UnreadAuthority(),
-                new StaleCertificates(),
+                new CertificateExpiryDetector(),
+                new CertificateMismatchDetector(),
+                new UnreadCaDetector(),
+                new StaleCertificateDetector(),
                 // Membership
-                new SplitCluster(),
-                new NeverStarted(),
-                new LeftoverEntry(),
-                new WrongPeerUrl(),
-                new PeerScheme(),
-                new ForgottenLearner(),
-                new WrongClientUrl(),
-                new EvenVoters(),
+                new SplitClusterDetector(),
+                new UnstartedMemberDetector(),
+                new LeftoverMemberDetector(),
+                new PeerUrlDetector(),
+                new PeerSchemeDetector(),
+                new LearnerDetector(),
+                new ClientUrlDetector(),
+                new EvenVotersDetector(),
                 // Load
-                new Backlog(),
-                new SlowDisk(),
-                new StarvedCpu(),
-                new SlowNetwork(),
-                new FlappingLeader(),
-                new HeavyClients(),
-                new Descriptors(),
-                new UnreadMetrics());
+                new BacklogDetector(),
+                new SlowDiskDetector(),
+                new CpuStarvationDetector(),
+                new SlowNetworkDetector(),
+                new FlappingLeaderDetector(),
+                new HeavyClientDetector(),
+                new OpenFilesDetector(),
+                new MissingMetricsDetector());
     }
 
     /// Runs all of them on one observation, and returns the worst finding first.
-    public static List<Finding> in(ClusterState seen) {
+    public static List<Finding> runAll(ClusterState seen) {
         return all().stream()
                 .flatMap(detector -> detector.in(seen).stream())
                 .sorted(Comparator.comparing(Finding::severity))
@@ -75,36 +145,36 @@ public final class Detectors {
     }
 
     /// Not among `all`, because no repair may depend on them.
-    static List<Detector> ofSnapshots() {
-        return List.of(new DifferedAtSnapshot(), new SnapshotFaults());
+    static List<Detector> forSnapshots() {
+        return List.of(new SnapshotHashDetector(), new SnapshotFaultDetector());
     }
 
     /// What would stop a new member too comes before the data, and a mere start comes last.
-    private static List<HostCause> ofDownMembers() {
+    private static List<HostCause> causesOfDownMembers() {
         return List.of(
-                new UnmountedDisk(),
-                new UnwritableDisk(),
-                new FullDisk(),
-                new WrongOwner(),
-                new FrozenProcess(),
-                new BrokenKubelet(),
-                new OutOfMemory(),
-                new BadSettings(),
-                new CannotListen(),
-                new LostAddress(),
-                new RefusedDirectory(),
-                new MissingFiles(),
-                new UnfitVersion(),
-                new ProxiedPeers(),
-                new UnresolvedName(),
-                new BlockedPeerPort(),
-                new MovedData(),
-                new WipedData(),
-                new ForeignData(),
-                new DamagedData(),
-                new TerminatedPod(),
-                new UnheardReady(),
-                new StartTimeout(),
-                new StoppedUnit());
+                new UnmountedDiskCause(),
+                new UnwritableDiskCause(),
+                new FullDiskCause(),
+                new WrongOwnerCause(),
+                new FrozenProcessCause(),
+                new KubeletCause(),
+                new OutOfMemoryCause(),
+                new BadSettingsCause(),
+                new PortOrLockCause(),
+                new LostAddressCause(),
+                new RefusedDataDirCause(),
+                new MissingFileCause(),
+                new WrongVersionCause(),
+                new WebProxyCause(),
+                new DnsFailureCause(),
+                new BlockedPeerPortCause(),
+                new ChangedDataDirCause(),
+                new WipedDataCause(),
+                new ForeignDataCause(),
+                new DamagedDataCause(),
+                new TerminatedPodCause(),
+                new ReadyNotificationCause(),
+                new StartTimeoutCause(),
+                new StoppedUnitCause());
     }
 }

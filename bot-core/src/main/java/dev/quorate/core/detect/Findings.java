@@ -5,6 +5,15 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.bot.OpenRunDetector;
+import dev.quorate.core.detect.bot.SnapshotFaultDetector;
+import dev.quorate.core.detect.data.DataLossDetector;
+import dev.quorate.core.detect.data.InconsistencyDetector;
+import dev.quorate.core.detect.data.SnapshotHashDetector;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.load.BacklogDetector;
+import dev.quorate.core.detect.members.MissingMembersDetector;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -25,22 +34,25 @@ public final class Findings {
     public static List<Code> codes() {
         var codes = new ArrayList<Code>();
         Detectors.all().forEach(detector -> codes.addAll(detector.codes()));
-        Detectors.ofSnapshots().forEach(detector -> codes.addAll(detector.codes()));
-        codes.addAll(List.of(LostQuorum.HIDDEN, LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST));
-        codes.addAll(List.of(LostQuorum.ALL_MOVED, Unexplained.DOWN, Unexplained.UNCLEAR));
+        Detectors.forSnapshots().forEach(detector -> codes.addAll(detector.codes()));
+        codes.addAll(List.of(QuorumLoss.HIDDEN, QuorumLoss.WAITING, QuorumLoss.HOSTS_AWAY, QuorumLoss.LOST));
+        codes.addAll(List.of(QuorumLoss.ALL_MOVED, UnexplainedFaults.DOWN, UnexplainedFaults.UNCLEAR));
         return List.copyOf(codes);
     }
 
     /// Returns the findings in the order in which to act on them.
-    public static List<Finding> in(ClusterState seen) {
-        var found = new ArrayList<>(Detectors.in(seen));
-        found.addAll(new Unexplained(seen, List.copyOf(found)).findings());
+    public static List<Finding> detect(ClusterState seen) {
+        var found = new ArrayList<>(Detectors.runAll(seen));
+        found.addAll(new UnexplainedFaults(seen, List.copyOf(found)).detect());
         var all = List.copyOf(found);
-        found.removeIf(finding -> Backlog.isPartOfPause(finding, all) || new LostQuorum(seen, all).explains(finding));
-        var quorum = new LostQuorum(seen, List.copyOf(found)).finding().filter(_ -> !isPaused(seen, all));
+        found.removeIf(
+                finding -> BacklogDetector.isPartOfPause(finding, all) || new QuorumLoss(seen, all).explains(finding));
+        var quorum = new QuorumLoss(seen, List.copyOf(found)).diagnose().filter(_ -> !isPaused(seen, all));
         quorum.ifPresent(found::add);
-        var weighed =
-                seen.exam().underWay().map(run -> beside(run, found, seen)).orElseGet(() -> together(found));
+        var weighed = seen.exam()
+                .underWay()
+                .map(run -> weighAgainstRun(run, found, seen))
+                .orElseGet(() -> mergeReplacements(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
@@ -55,28 +67,28 @@ public final class Findings {
 
     /// Like `in`, with what is wrong with the snapshots. This is for reports: plans and refusals ask `in`, so a late
     /// snapshot cannot block or change a repair.
-    public static List<Finding> withSnapshots(ClusterState seen) {
-        var found = in(seen);
+    public static List<Finding> detectWithSnapshots(ClusterState seen) {
+        var found = detect(seen);
         // After a mass deletion, `save snapshot` would declare that it was meant.
         var needsRepair = found.stream().anyMatch(Finding::matters);
-        var snapshots = Detectors.ofSnapshots().stream()
+        var snapshots = Detectors.forSnapshots().stream()
                 .flatMap(detector -> detector.in(seen).stream())
                 .map(finding -> needsRepair && isSnapshotWarning(finding)
-                        ? finding.withCures(byHand(finding.cures()))
+                        ? finding.withCures(keepManualCures(finding.cures()))
                         : finding);
         return Stream.concat(found.stream(), snapshots)
                 .sorted(AdviceOrder.comparator())
                 .toList();
     }
 
-    /// Whether only `withSnapshots` returns it.
+    /// Whether only `detectWithSnapshots` returns it.
     public static boolean isFromSnapshots(Finding finding) {
-        return isSnapshotWarning(finding) || finding.code().equals(DifferedAtSnapshot.CODE);
+        return isSnapshotWarning(finding) || finding.code().equals(SnapshotHashDetector.CODE);
     }
 
     /// Whether it is about the snapshots, and says nothing against etcd.
     public static boolean isSnapshotWarning(Finding finding) {
-        return SnapshotFaults.CODES.contains(finding.code());
+        return SnapshotFaultDetector.CODES.contains(finding.code());
     }
 
     /// Whether something other than the snapshots is wrong now.
@@ -94,9 +106,9 @@ public final class Findings {
     }
 
     /// Returns the hosts whose members are being defragmented.
-    public static List<Address> defragmenting(List<Finding> findings) {
+    public static List<Address> defragmentingHosts(List<Finding> findings) {
         return findings.stream()
-                .filter(finding -> finding.code().equals(Backlog.DEFRAGMENTING))
+                .filter(finding -> finding.code().equals(BacklogDetector.DEFRAGMENTING))
                 .flatMap(finding ->
                         finding.subject() instanceof Subject.Host(var host) ? Stream.of(host) : Stream.empty())
                 .toList();
@@ -105,40 +117,40 @@ public final class Findings {
     /// Whether nobody serves only because a majority is being defragmented, as a lone member is.
     public static boolean isPaused(ClusterState seen, List<Finding> findings) {
         return seen.health() instanceof ClusterHealth.NoQuorum
-                && 2 * defragmenting(findings).size() > seen.endpoints().size();
+                && 2 * defragmentingHosts(findings).size() > seen.endpoints().size();
     }
 
     /// Whether the finding says that the cluster itself has no quorum.
     public static boolean isLostQuorum(Finding finding) {
-        return List.of(LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST, LostQuorum.ALL_MOVED)
+        return List.of(QuorumLoss.WAITING, QuorumLoss.HOSTS_AWAY, QuorumLoss.LOST, QuorumLoss.ALL_MOVED)
                 .contains(finding.code());
     }
 
     /// Whether the cluster serves an older state than it once had, or than a stopped member holds.
     public static boolean isLostData(Finding finding) {
-        return List.of(MissingData.AHEAD, MissingData.LOST).contains(finding.code());
+        return List.of(DataLossDetector.AHEAD, DataLossDetector.LOST).contains(finding.code());
     }
 
     public static boolean isOwnRun(Finding finding) {
-        return List.of(OwnRun.HALTED, OwnRun.RUNNING).contains(finding.code());
+        return List.of(OpenRunDetector.HALTED, OpenRunDetector.RUNNING).contains(finding.code());
     }
 
     /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
     /// host or with the bot still counts, since it may be why the run has halted.
-    private static List<Finding> beside(OpenRun run, List<Finding> found, ClusterState seen) {
+    private static List<Finding> weighAgainstRun(OpenRun run, List<Finding> found, ClusterState seen) {
         var causes = found.stream()
                 .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding, seen))
                 .toList();
         return causes.stream()
                 .map(finding -> finding.withCures(
-                        finding.code().equals(OwnRun.HALTED)
-                                ? new StandingRun(run, causes, seen).cures()
-                                : byHand(finding.cures())))
+                        finding.code().equals(OpenRunDetector.HALTED)
+                                ? new HaltedRunCures(run, causes, seen).advise()
+                                : keepManualCures(finding.cures())))
                 .toList();
     }
 
     /// What can be done before any plan.
-    static List<Cure> byHand(List<Cure> cures) {
+    static List<Cure> keepManualCures(List<Cure> cures) {
         return cures.stream()
                 .flatMap(cure -> cure instanceof Cure.Choice choice ? choice.yes().stream() : Stream.of(cure))
                 .takeWhile(Cure.ByHand.class::isInstance)
@@ -146,9 +158,9 @@ public final class Findings {
     }
 
     /// etcd adds no member while a voter is down, so members that have lost their data are replaced in one plan.
-    private static List<Finding> together(List<Finding> found) {
+    private static List<Finding> mergeReplacements(List<Finding> found) {
         var hosts = found.stream()
-                .flatMap(finding -> toReplace(finding).stream())
+                .flatMap(finding -> findHostToReplace(finding).stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -156,17 +168,17 @@ public final class Findings {
             return found;
         }
         var cure = new Cure.Command(
-                "Replace " + Figures.joinWithAnd(hosts) + " in one plan. They get their data from the others.",
+                "Replace " + Formats.joinWithAnd(hosts) + " in one plan. They get their data from the others.",
                 BotCommand.replace(hosts, List.of()));
         return found.stream()
-                .map(finding -> toReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)
+                .map(finding -> findHostToReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)
                 .toList();
     }
 
-    private static Optional<Address> toReplace(Finding finding) {
+    private static Optional<Address> findHostToReplace(Finding finding) {
         return finding.subject() instanceof Subject.Host(var host)
                         && finding.matters()
-                        && !finding.code().equals(DifferentData.DIFFERS)
+                        && !finding.code().equals(InconsistencyDetector.DIFFERS)
                         && finding.isCuredOnlyBy(BotCommand.replace(host))
                         && finding.layer() == Layer.DATA
                 ? Optional.of(host)
@@ -180,18 +192,18 @@ public final class Findings {
             case HOST -> isOurs && run.state() == OpenRun.State.RUNNING;
             case PROCESS, DATA -> isOurs && !isDownSinceItsStart(run, finding, seen);
             case UNKNOWN -> isOurs;
-            case CLUSTER -> isOurs || finding.code().equals(FewMembers.FEW);
+            case CLUSTER -> isOurs || finding.code().equals(MissingMembersDetector.FEW);
         };
     }
 
     private static boolean isDownSinceItsStart(OpenRun run, Finding finding, ClusterState seen) {
         return run.state() != OpenRun.State.RUNNING
-                && ExaminedHost.all(seen)
+                && ObservedHost.all(seen)
                         .anyMatch(host ->
                                 finding.isOn(host.address()) && run.started().contains(host.address()) && !host.isUp());
     }
 
     private static boolean forbidsReplacing(Finding finding) {
-        return finding.code().equals(MissingData.AHEAD) || (finding.layer() == Layer.BOT && finding.matters());
+        return finding.code().equals(DataLossDetector.AHEAD) || (finding.layer() == Layer.BOT && finding.matters());
     }
 }

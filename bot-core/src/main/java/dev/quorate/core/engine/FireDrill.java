@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Trials;
@@ -90,7 +90,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         if (seen.hosts().stream().anyMatch(Planning::hasNoLogin)) {
             return new NoLogin();
         }
-        if (SlowBot.hidesAny(seen)) {
+        if (SlowBotDetector.missedAnyAnswer(seen)) {
             return new TooSlow();
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {

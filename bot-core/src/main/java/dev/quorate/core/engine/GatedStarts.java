@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
@@ -36,7 +36,7 @@ record GatedStarts(
         var start = request(mark, action);
         // A new member has no data to read, so the step's own observation is enough to let it through.
         if (start.kind() == StartRequest.Kind.NEW_MEMBER
-                && current.filter(seen -> StartGate.verdict(start, seen) instanceof StartVerdict.Safe)
+                && current.filter(seen -> StartGate.judge(start, seen) instanceof StartVerdict.Safe)
                         .isPresent()) {
             return Optional.empty();
         }
@@ -72,7 +72,7 @@ record GatedStarts(
         var read = withPast.apply(observer.withAllData(seen));
         var copy = start.backup();
         var verdict =
-                StartGate.verdict(start, copy.isPresent() ? observer.withBackup(start.host(), copy.get(), read) : read);
+                StartGate.judge(start, copy.isPresent() ? observer.withBackup(start.host(), copy.get(), read) : read);
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
             case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());
@@ -95,7 +95,7 @@ record GatedStarts(
                 .mapToObj(number -> plan.step(number).undo())
                 .flatMap(undo -> undo.restarts().stream())
                 .filter(host -> known.unit(host).filter(UnitFacts::stopped).isPresent())
-                .forEach(host -> stopped.put(host, StartGate.verdict(StartRequest.toRejoin(host, known), known)));
+                .forEach(host -> stopped.put(host, StartGate.judge(StartRequest.toRejoin(host, known), known)));
         return stopped;
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// it should know what the bot would have advised.
 record PlanCauses(Runbook runbook, ClusterState seen, Planner planner) {
     Plan on(Plan plan) {
-        var concerned = Findings.in(seen).stream()
+        var concerned = Findings.detect(seen).stream()
                 .filter(finding -> finding.matters() && concerns(finding, plan))
                 .toList();
         var remark = needing(concerned);

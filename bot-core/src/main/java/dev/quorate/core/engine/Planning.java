@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.Observer;
@@ -61,9 +61,9 @@ public record Planning(List<Runbook> runbooks) {
             return another;
         }
         var what = "I planned nothing for " + seen.name() + ".";
-        if (SlowBot.hidesAny(seen)) {
+        if (SlowBotDetector.missedAnyAnswer(seen)) {
             var why = "My machine is too slow for me to tell how all members are.";
-            return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBot.CURE)));
+            return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
         }
         return manager(cluster, seen)
                 .map(manager -> new Refusal(

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.plan.Action;
@@ -137,7 +137,7 @@ record StepAttempt(Plan plan, Mark mark) {
     Optional<String> objection(ClusterState seen) {
 
         if (!mark.isBack() && step().before() instanceof RestartCheck.ComesBack check) {
-            var obstacle = Obstacles.toRestart(check.host(), seen);
+            var obstacle = BlockingFindings.findForRestart(check.host(), seen);
             if (obstacle.isPresent()) {
                 return Optional.of(
                         "I did not stop " + check.host() + ". " + obstacle.get().summary() + " "

@@ -14,7 +14,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.detect.StaleMembers;
+import dev.quorate.core.detect.start.StaleMembers;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.port.Clock;

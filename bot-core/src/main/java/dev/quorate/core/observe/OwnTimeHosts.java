@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
@@ -28,7 +28,7 @@ public record OwnTimeHosts(HostPort hosts, Clock clock) implements HostPort, For
                         within -> hosts.look(host, focus, within),
                         view -> view instanceof HostView.Unreached gone && mayNeedTime(gone.obstacle()),
                         (last, why) -> new HostView.Unreached(
-                                host, last.evidence(), HostView.Obstacle.BOT_LATE, why, SlowBot.CURE));
+                                host, last.evidence(), HostView.Obstacle.BOT_LATE, why, SlowBotDetector.CURE));
     }
 
     private static boolean mayNeedTime(HostView.Obstacle obstacle) {

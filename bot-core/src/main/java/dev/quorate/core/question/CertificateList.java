@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.CertificateEnd;
-import dev.quorate.core.detect.CertificateEnd.What;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
+import dev.quorate.core.detect.certificates.CertificateExpiry.Kind;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -49,18 +49,21 @@ record CertificateList() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var all = CertificateEnd.in(seen);
+        var all = CertificateExpiry.listAll(seen);
         var unread = unread(seen, all);
         var rows = new ArrayList<>(List.of(Row.headline(headline(seen, all, unread))));
         var width =
                 all.stream().mapToInt(one -> one.where().word().length()).max().orElse(0);
         all.stream()
-                .sorted(Comparator.comparing((CertificateEnd one) -> one.where().word())
-                        .thenComparing(CertificateEnd::what))
+                .sorted(Comparator.comparing(
+                                (CertificateExpiry one) -> one.where().word())
+                        .thenComparing(CertificateExpiry::what))
                 .forEach(one -> rows.add(row(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
         var due = new Advisor(planner, seen)
-                .advise().findings().stream().filter(CertificateEnd::isAbout).toList();
+                .advise().findings().stream()
+                        .filter(CertificateExpiry::isExpiryFinding)
+                        .toList();
         due.stream().findFirst().ifPresent(first -> {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));
@@ -73,7 +76,7 @@ record CertificateList() implements Question {
                         .toList());
     }
 
-    private static String headline(ClusterState seen, List<CertificateEnd> all, List<String> unread) {
+    private static String headline(ClusterState seen, List<CertificateExpiry> all, List<String> unread) {
         if (all.isEmpty()) {
             return unread.isEmpty()
                     ? seen.name() + " uses no TLS."
@@ -88,7 +91,7 @@ record CertificateList() implements Question {
                 + left(all.getFirst(), seen.at()) + ".";
     }
 
-    private static Row row(CertificateEnd one, int width, Instant now) {
+    private static Row row(CertificateExpiry one, int width, Instant now) {
         return Row.columns(String.format(
                 Locale.ROOT,
                 "%-" + width + "s  %-11s  %9s  %s  %s",
@@ -99,7 +102,7 @@ record CertificateList() implements Question {
                 one.name()));
     }
 
-    private static String left(CertificateEnd one, Instant now) {
+    private static String left(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
         if (days < 0) {
             return "EXPIRED";
@@ -108,13 +111,13 @@ record CertificateList() implements Question {
     }
 
     /// A port that is left out must not pass for one that is in order.
-    private static List<String> unread(ClusterState seen, List<CertificateEnd> all) {
+    private static List<String> unread(ClusterState seen, List<CertificateExpiry> all) {
         var members = seen.lastMemberList();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();
             var isTls = view.endpoint().scheme().equals("https");
-            if (isTls && lacks(all, host, What.CLIENT_PORT)) {
+            if (isTls && lacks(all, host, Kind.CLIENT_PORT)) {
                 words.add("I could not read the certificate of the client port on " + host + ".");
             }
             var peersUseTls = members.isEmpty()
@@ -123,7 +126,7 @@ record CertificateList() implements Question {
                             .filter(one -> one.isAt(host))
                             .flatMap(one -> one.peerUrls().stream())
                             .anyMatch(url -> url.scheme().equals("https"));
-            if (peersUseTls && lacks(all, host, What.PEER_PORT)) {
+            if (peersUseTls && lacks(all, host, Kind.PEER_PORT)) {
                 words.add(
                         seen.exam().of(view.endpoint()).orElse(Vitals.NONE).peerPort() instanceof Contact.Tls
                                 ? host + " signs the certificate of its peer port itself, as with --peer-auto-tls."
@@ -136,7 +139,7 @@ record CertificateList() implements Question {
         return List.copyOf(words);
     }
 
-    private static boolean lacks(List<CertificateEnd> all, Address host, What what) {
-        return all.stream().noneMatch(one -> one.what() == what && one.where().equals(new Subject.Host(host)));
+    private static boolean lacks(List<CertificateExpiry> all, Address host, Kind kind) {
+        return all.stream().noneMatch(one -> one.what() == kind && one.where().equals(new Subject.Host(host)));
     }
 }

@@ -5,9 +5,9 @@ import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.AdviceOrder;
-import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
@@ -67,10 +67,10 @@ public record Diagnose() implements Question {
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var host = member.flatMap(target -> NamedHost.in(seen, target));
-        var found = Findings.withSnapshots(seen);
+        var found = Findings.detectWithSnapshots(seen);
         var shown = new Advisor(planner, seen)
                 .adviseOn(
-                        host.map(named -> AdviceOrder.preferring(named, found)).orElse(found));
+                        host.map(named -> AdviceOrder.preferHost(named, found)).orElse(found));
         var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
@@ -90,14 +90,15 @@ public record Diagnose() implements Question {
     @Override
     public Optional<Report> followUp(
             Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
-        var before = Findings.withSnapshots(first);
-        var advice = new Advisor(planner, second).adviseOn(Findings.withSnapshots(second));
+        var before = Findings.detectWithSnapshots(first);
+        var advice = new Advisor(planner, second).adviseOn(Findings.detectWithSnapshots(second));
         var all = advice.findings();
         var fresh = all.stream()
                 .filter(finding -> finding.matters()
                         ? before.stream().filter(Finding::matters).noneMatch(finding::isLike)
                         // Without a login, only the second sample has the peer port.
-                        : CertificateEnd.isAbout(finding) && before.stream().noneMatch(finding::isLike))
+                        : CertificateExpiry.isExpiryFinding(finding)
+                                && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
             return Optional.of(Report.of(List.of(
@@ -119,7 +120,7 @@ public record Diagnose() implements Question {
     /// The same cause on several hosts is explained once.
     private static List<Report.Row> explained(Advice advice, ClusterState seen) {
         var findings = advice.findings().stream()
-                .filter(finding -> !SlowBot.isNote(finding))
+                .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
                 .toList();
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
@@ -162,16 +163,17 @@ public record Diagnose() implements Question {
     /// Of the notes, only the end of a certificate turns into an outage by waiting. Its cure is shown beside no fault.
     private static Stream<String> renewal(List<Finding> shown) {
         return shown.stream()
-                .filter(finding ->
-                        CertificateEnd.isAbout(finding) && shown.stream().noneMatch(Findings::affectsHealth))
+                .filter(finding -> CertificateExpiry.isExpiryFinding(finding)
+                        && shown.stream().noneMatch(Findings::affectsHealth))
                 .flatMap(finding -> finding.commands().stream());
     }
 
     private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
         var shown = advice.findings();
         var slowness = shown.stream()
-                .filter(SlowBot::isNote)
-                .flatMap(note -> Stream.of(Report.Row.GAP, Report.Row.text(note.summary() + " " + SlowBot.CURE)));
+                .filter(SlowBotDetector::isSlownessNote)
+                .flatMap(note ->
+                        Stream.of(Report.Row.GAP, Report.Row.text(note.summary() + " " + SlowBotDetector.CURE)));
         var report = Report.of(Stream.concat(rows.stream(), slowness).toList())
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)

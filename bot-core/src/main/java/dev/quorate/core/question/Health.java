@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
@@ -46,11 +46,12 @@ public record Health() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
-        var advice = new Advisor(planner, seen).adviseOn(Findings.withSnapshots(seen));
+        var advice = new Advisor(planner, seen).adviseOn(Findings.detectWithSnapshots(seen));
         var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
-        var ofCluster =
-                findings.stream().filter(finding -> !SlowBot.isNote(finding)).toList();
+        var ofCluster = findings.stream()
+                .filter(finding -> !SlowBotDetector.isSlownessNote(finding))
+                .toList();
         for (var finding : ofCluster.stream().limit(MOST_FINDINGS).toList()) {
             rows.addAll(
                     advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
@@ -65,7 +66,7 @@ public record Health() implements Question {
                         Report.Row.text("Plan " + run.plan() + ", \"" + run.title() + "\", waits for approval.")));
         rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + data(seen) + "."));
         rows.addAll(new MemberTable(seen).rows());
-        findings.stream().filter(SlowBot::isNote).forEach(note -> rows.addAll(briefly(note)));
+        findings.stream().filter(SlowBotDetector::isSlownessNote).forEach(note -> rows.addAll(briefly(note)));
         var buttons = Stream.concat(
                 advice.commands().stream().limit(1),
                 findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.LastResort;
+import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
@@ -91,10 +91,10 @@ public record RecoverySource(Kind kind) implements Question {
     }
 
     private Optional<BotCommand> whole(ClusterState seen) {
-        var resort = new LastResort(seen);
+        var resort = new RebuildSource(seen);
         return switch (kind) {
-            case RECOVER -> resort.survivor().map(resort::recovery);
-            case RESTORE -> seen.catalog().bestToRestore().map(resort::restore);
+            case RECOVER -> resort.bestSurvivor().map(resort::recoverCommand);
+            case RESTORE -> seen.catalog().bestToRestore().map(resort::restoreCommand);
         };
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
-import dev.quorate.core.detect.Refilling;
+import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
@@ -147,7 +147,8 @@ record Space() implements Question {
             rows.add(Row.text(
                     "Live keys take most of the quota, and no compaction frees them. Delete those that nobody needs,"
                             + " or raise "
-                            + Refilling.quota(seen) + " on every member." + (health.isFull() ? " Then:" : "")));
+                            + CompactionAdvice.locateQuota(seen) + " on every member."
+                            + (health.isFull() ? " Then:" : "")));
             return Optional.of("free space").filter(_ -> health.isFull());
         }
         if (health.isFull() && largest.hasRoom() && !largest.isWorthShrinkingTo(usage.leastBytes())) {
@@ -155,7 +156,7 @@ record Space() implements Question {
             return Optional.of("free space");
         }
         if (hasHistory) {
-            rows.add(Row.text(Refilling.advice(seen)));
+            rows.add(Row.text(CompactionAdvice.describe(seen)));
         }
         if (health.isFull() || (hasHistory && !isLeftToKubernetes)) {
             rows.add(Row.text(

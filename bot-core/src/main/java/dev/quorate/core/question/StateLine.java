@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class StateLine {
     private StateLine() {}
 
     public static String of(ClusterState seen) {
-        return of(seen, Findings.in(seen));
+        return of(seen, Findings.detect(seen));
     }
 
     public static String of(ClusterState seen, List<Finding> findings) {
@@ -48,7 +48,8 @@ public final class StateLine {
                 .filter(view ->
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
                 .count();
-        return SlowBot.hidesAny(seen) && 2 * refusing > seen.endpoints().size();
+        return SlowBotDetector.missedAnyAnswer(seen)
+                && 2 * refusing > seen.endpoints().size();
     }
 
     private static boolean seesNothing(ClusterState seen) {
@@ -76,7 +77,7 @@ public final class StateLine {
             return " is up, but writes are refused (alarm "
                     + clear.alarms().getFirst().kind() + "): " + count;
         }
-        if (quorum.healthy() < quorum.voters() && SlowBot.hidesAny(seen)) {
+        if (quorum.healthy() < quorum.voters() && SlowBotDetector.missedAnyAnswer(seen)) {
             return " has a quorum, and at least " + count + " I am too slow to tell for the rest.";
         }
         // A member has just read through a quorum, so some of the silent ones vote.
@@ -84,7 +85,7 @@ public final class StateLine {
             return " has a quorum, but I reach only " + quorum.healthy() + " of its " + quorum.voters()
                     + " members. It may have none to spare.";
         }
-        var paused = Findings.defragmenting(findings);
+        var paused = Findings.defragmentingHosts(findings);
         if (paused.size() == 1
                 && quorum.healthy() + 1 == quorum.voters()
                 && findings.stream().noneMatch(Findings::affectsHealth)) {

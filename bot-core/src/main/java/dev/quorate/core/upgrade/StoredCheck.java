@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.detect.StaleMembers;
+import dev.quorate.core.detect.start.StaleMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Figures;
+import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
@@ -111,7 +111,7 @@ final class AlertText {
 
     static String names(List<Firing> alerts) {
         return alerts.stream()
-                .map(alert -> "`" + Figures.foreign(alert.name()) + "`")
+                .map(alert -> "`" + Formats.printable(alert.name()) + "`")
                 .distinct()
                 .sorted()
                 .limit(QUOTED)

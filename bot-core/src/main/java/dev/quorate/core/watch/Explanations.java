@@ -133,7 +133,7 @@ final class Explanations {
     private static List<Finding> findHiddenLosses(Sight poll, ClusterState seen) {
         var onOwnHosts = (poll.planned().down().isEmpty() || poll.planned().lostWrites())
                 ? List.<Finding>of()
-                : about(Topic.MEMBERS, Findings.in(seen.with(seen.exam().beside(List.of()))));
+                : about(Topic.MEMBERS, Findings.detect(seen.with(seen.exam().beside(List.of()))));
         return Stream.concat(
                         about(Topic.MEMBERS, poll.findings()).stream(),
                         onOwnHosts.stream().map(loss -> loss.withCures(List.of())))

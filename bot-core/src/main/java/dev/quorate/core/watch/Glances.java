@@ -154,7 +154,10 @@ final class Glances {
         }
         var seen = withPast(read);
         return toResult(
-                seen, Findings.withSnapshots(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+                seen,
+                Findings.detectWithSnapshots(seen.with(seen.exam().after(history.past()))),
+                signs,
+                defragmenting(seen));
     }
 
     /// A record that cannot be read must not hide an outage.

@@ -3,8 +3,8 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.Figures;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
@@ -88,7 +88,7 @@ final class IncidentText {
         poll.silent(EndpointView.Silence.BOT_LATE).forEach(down::remove);
         if (!down.isEmpty()) {
             rows.add(Report.Row.text("etcd does not serve me on "
-                    + down.stream().map(Figures::foreign).collect(Collectors.joining(", ")) + "."));
+                    + down.stream().map(Formats::printable).collect(Collectors.joining(", ")) + "."));
         }
         rows.add(Report.Row.text("I am looking for the cause, and will add it here. You can also ask me:"));
         rows.add(Report.Row.command("diagnose"));

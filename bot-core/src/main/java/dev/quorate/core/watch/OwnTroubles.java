@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.incident.Urgency;
 import java.time.Duration;
@@ -73,8 +73,8 @@ final class OwnTroubles implements Incidents.Explainer {
                 : List.of(
                         Report.Row.headline("I am late with my looks. That says nothing about etcd."),
                         Report.Row.text("I may tell of an outage later than usual."),
-                        Report.Row.text(
-                                "Unless my log shows an error, my own machine is short of CPU. " + SlowBot.CURE));
+                        Report.Row.text("Unless my log shows an error, my own machine is short of CPU. "
+                                + SlowBotDetector.CURE));
         return Optional.of(Explanation.of(question.fault(), Report.of(rows)));
     }
 

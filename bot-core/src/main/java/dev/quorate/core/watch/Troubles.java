@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -83,7 +83,7 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
 
     /// A run's thread speaks for itself. Of the notes, only the end of a certificate turns into an outage by waiting.
     static boolean counts(Finding finding) {
-        return (finding.matters() || CertificateEnd.isDue(finding)) && !Findings.isOwnRun(finding);
+        return (finding.matters() || CertificateExpiry.isDue(finding)) && !Findings.isOwnRun(finding);
     }
 
     private Trouble of(Topic topic, List<Finding> findings) {
@@ -101,7 +101,7 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
                         .ifPresent(
                                 fall -> marks.put(Marks.LOST_DATA + fall.after().revision(), Duration.ZERO));
             } else if (!finding.matters()) {
-                var days = CertificateEnd.daysLeft(finding.subject(), poll.seen());
+                var days = CertificateExpiry.daysLeft(finding.subject(), poll.seen());
                 var prefix = finding.code().id() + "/" + finding.subject().word() + "/";
                 REMINDERS.stream().filter(left -> days < left).forEach(left -> marks.put(prefix + left, LASTING));
             } else {
@@ -128,7 +128,7 @@ record Troubles(Sight poll, Duration brief, boolean crowded) {
         }
         var isUrgent = findings.stream()
                 .anyMatch(finding -> finding.matters()
-                        || CertificateEnd.daysLeft(finding.subject(), poll.seen()) < REMINDERS.getLast());
+                        || CertificateExpiry.daysLeft(finding.subject(), poll.seen()) < REMINDERS.getLast());
         return isUrgent ? Urgency.WARNING : Urgency.NONE;
     }
 

@@ -48,7 +48,7 @@ final class AccessCausesTest {
         var ward = Ward.secured().allSilent(Silence.TLS).allShow("good", true).bot(certificate, "ca");
 
         assertThat(ward.only(code + " bot").summary()).contains("/etc/quorate/bot.pem", words);
-        assertThat(Findings.in(ward.seen())).hasSize(1);
+        assertThat(Findings.detect(ward.seen())).hasSize(1);
     }
 
     @Test
@@ -83,21 +83,21 @@ final class AccessCausesTest {
     @Test
     void the_plan_comes_before_the_bots_own_certificate_only_if_the_members_have_expired_too() {
         var ward = Ward.secured().allSilent(Silence.TLS).allShow("good", true).bot("expired", "ca");
-        assertThat(Ward.lines(Findings.in(ward.seen()).getFirst()))
+        assertThat(Ward.lines(Findings.detect(ward.seen()).getFirst()))
                 .singleElement()
                 .asString()
                 .contains("-x509toreq");
 
         List.of(1, 2, 3).forEach(number -> ward.file(number, Role.PEER, "expired"));
-        assertThat(Ward.lines(Findings.in(ward.seen()).getFirst())).containsExactly("renew certificates");
+        assertThat(Ward.lines(Findings.detect(ward.seen()).getFirst())).containsExactly("renew certificates");
     }
 
     @Test
     void no_renewal_cures_an_authority_that_has_expired() {
-        assertThat(Obstacles.toRenew(
+        assertThat(BlockingFindings.findForRenewal(
                         Ward.secured().file(2, Role.PEER, "expired").seen()))
                 .isEmpty();
-        assertThat(Obstacles.toRenew(
+        assertThat(BlockingFindings.findForRenewal(
                         Ward.secured().file(2, Role.PEER_CA, "expired").seen()))
                 .hasValueSatisfying(
                         found -> assertThat(found.cures().getFirst().words()).contains("with its own key"));
@@ -105,10 +105,10 @@ final class AccessCausesTest {
 
     @Test
     void a_ca_file_that_was_replaced_stops_a_renewal_and_one_that_has_gained_a_second_ca_does_not() {
-        assertThat(Obstacles.toRenew(
+        assertThat(BlockingFindings.findForRenewal(
                         Ward.secured().file(2, Role.CLIENT_CA, "new-ca").seen()))
                 .hasValueSatisfying(found -> assertThat(found.meaning()).contains("could split the members"));
-        assertThat(Obstacles.toRenew(
+        assertThat(BlockingFindings.findForRenewal(
                         Ward.secured().file(2, Role.CLIENT_CA, "both-cas").seen()))
                 .isEmpty();
     }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.detect.data.DataLossDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
@@ -25,11 +26,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A cluster in which etcd crash-loops on one host, with a log that a test writes. All detectors look at it.
-final class BrokenHost {
-    static final String STARTING = "Starting etcd2.service - etcd...";
-    static final String EXITED = "etcd2.service: Main process exited, code=exited, status=1/FAILURE";
+public final class BrokenHost {
+    public static final String STARTING = "Starting etcd2.service - etcd...";
+    public static final String EXITED = "etcd2.service: Main process exited, code=exited, status=1/FAILURE";
 
-    final Scene scene;
+    public final Scene scene;
     final Address address;
     private final int number;
     private final List<LogLine> log = new ArrayList<>();
@@ -45,37 +46,37 @@ final class BrokenHost {
     }
 
     /// The second of three members.
-    static BrokenHost ofThree() {
+    public static BrokenHost ofThree() {
         return new BrokenHost(Scene.of(3), 2);
     }
 
-    static BrokenHost failingWith(String line) {
+    public static BrokenHost failingWith(String line) {
         return ofThree().logs(STARTING, line, EXITED);
     }
 
     /// A line of etcd 3.5 and later.
-    static String fatal(String message, String error) {
+    public static String fatal(String message, String error) {
         return "{\"level\":\"fatal\",\"ts\":\"2026-11-22T02:11:31.2Z\",\"caller\":\"etcdmain/etcd.go:204\",\"msg\":\""
                 + message + "\",\"error\":\"" + error
                 + "\",\"stacktrace\":\"go.etcd.io/etcd/server/v3/etcdmain.Main\"}";
     }
 
-    BrokenHost logs(String... lines) {
+    public BrokenHost logs(String... lines) {
         return logs(Source.ETCD, Duration.ofSeconds(5), lines);
     }
 
-    BrokenHost logs(Source source, Duration ago, String... lines) {
+    public BrokenHost logs(Source source, Duration ago, String... lines) {
         Stream.of(lines).forEach(line -> log.add(new LogLine(Scene.AT.minus(ago), source, line)));
         return this;
     }
 
-    BrokenHost where(Consumer<SceneHost> bend) {
+    public BrokenHost where(Consumer<SceneHost> bend) {
         scene.host(number, bend);
         return this;
     }
 
     /// Makes the unit stay down, with this result of systemd.
-    BrokenHost ended(String state, String result) {
+    public BrokenHost ended(String state, String result) {
         return where(host -> {
             host.activeState = state;
             host.subState = "dead";
@@ -83,16 +84,16 @@ final class BrokenHost {
         });
     }
 
-    BrokenHost examined(UnaryOperator<HostExam> bend) {
+    public BrokenHost examined(UnaryOperator<HostExam> bend) {
         exam = bend;
         return this;
     }
 
-    BrokenHost addressed(String... addresses) {
+    public BrokenHost addressed(String... addresses) {
         return examined(found -> withAddresses(found, addresses));
     }
 
-    static HostExam withAddresses(HostExam exam, String... addresses) {
+    public static HostExam withAddresses(HostExam exam, String... addresses) {
         return new HostExam(
                 exam.log(),
                 Map.of(),
@@ -104,34 +105,34 @@ final class BrokenHost {
                 List.of());
     }
 
-    ClusterState seen() {
+    public ClusterState seen() {
         return scene.state().with(new Examination(Map.of(address, exam.apply(new HostExam(log))), Map.of()));
     }
 
     /// Returns all commands that a person is given, after the findings were weighed against each other.
-    List<String> advice() {
-        return Findings.in(seen()).stream()
+    public List<String> advice() {
+        return Findings.detect(seen()).stream()
                 .flatMap(finding -> commands(finding).stream())
                 .toList();
     }
 
-    List<Finding> findings() {
-        return Detectors.in(seen()).stream()
-                .filter(finding -> finding.isOn(address) && !finding.code().equals(MissingData.AHEAD))
+    public List<Finding> findings() {
+        return Detectors.runAll(seen()).stream()
+                .filter(finding -> finding.isOn(address) && !finding.code().equals(DataLossDetector.AHEAD))
                 .toList();
     }
 
     /// Returns the only cause that is found on the host.
-    Finding finding(String code) {
+    public Finding finding(String code) {
         assertThat(findings()).extracting(finding -> finding.code().id()).containsExactly(code);
         return findings().getFirst();
     }
 
-    static List<String> commands(Finding finding) {
+    public static List<String> commands(Finding finding) {
         return finding.cures().stream().flatMap(cure -> cure.lines().stream()).toList();
     }
 
-    static List<String> evidence(Finding finding) {
+    public static List<String> evidence(Finding finding) {
         return finding.evidence().stream().map(Clue::text).toList();
     }
 }

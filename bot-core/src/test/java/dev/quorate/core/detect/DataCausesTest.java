@@ -82,7 +82,7 @@ final class DataCausesTest {
                 .reading(2, new EndpointView.NotCurrent("no leader"))
                 .host(2, SceneHost::wiped)
                 .state();
-        assertThat(Findings.in(seen)).flatMap(BrokenHost::commands).doesNotContain("systemctl stop etcd2.service");
+        assertThat(Findings.detect(seen)).flatMap(BrokenHost::commands).doesNotContain("systemctl stop etcd2.service");
     }
 
     @Test
@@ -128,7 +128,7 @@ final class DataCausesTest {
                 .host(3, SceneHost::crashLoops)
                 .host(3, host -> host.holds(80, 89, Shared.UNKNOWN));
 
-        assertThat(FindingText.advice(Findings.in(scene.state()).getFirst()))
+        assertThat(FindingText.advice(Findings.detect(scene.state()).getFirst()))
                 .containsSubsequence("On 10.0.1.1, set it aside", "member.", "`recover cluster from 10.0.1.3`")
                 .doesNotContain("restore");
     }

@@ -22,6 +22,7 @@ import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.host.ClockSkewDetector;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Finding;
 import java.time.Duration;
@@ -337,10 +338,11 @@ final class HostCausesTest {
     void a_clock_is_judged_by_the_other_hosts_and_not_by_the_bot() {
         Consumer<SceneHost> ahead = host -> host.skew = Duration.ofSeconds(40);
         var scene = Scene.of(3).host(2, ahead);
-        assertThat(new ClockSkew().in(scene.state()))
+        assertThat(new ClockSkewDetector().in(scene.state()))
                 .extracting(Finding::summary)
                 .containsExactly("The clock of 10.0.1.2 is wrong.");
-        assertThat(new ClockSkew().in(scene.host(1, ahead).host(3, ahead).state()))
+        assertThat(new ClockSkewDetector()
+                        .in(scene.host(1, ahead).host(3, ahead).state()))
                 .isEmpty();
     }
 
@@ -365,7 +367,7 @@ final class HostCausesTest {
     }
 
     private static List<String> codes(ClusterState seen) {
-        return Detectors.in(seen).stream()
+        return Detectors.runAll(seen).stream()
                 .filter(Finding::matters)
                 .map(finding -> finding.code().id())
                 .toList();

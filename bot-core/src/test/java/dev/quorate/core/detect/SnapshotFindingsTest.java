@@ -53,9 +53,9 @@ class SnapshotFindingsTest {
             var plain = scene.snapshot(compared(9, 3)).state();
             var troubled = scene.snapshot(lockingOut(DIFFERED)).state().with(LATE);
 
-            assertThat(Findings.in(troubled)).isEqualTo(Findings.in(plain));
+            assertThat(Findings.detect(troubled)).isEqualTo(Findings.detect(plain));
             assertThat(new Advisor(Planner.NONE, troubled)
-                            .adviseOn(Findings.withSnapshots(troubled))
+                            .adviseOn(Findings.detectWithSnapshots(troubled))
                             .rows())
                     .isEqualTo(new Advisor(Planner.NONE, plain).advise().rows());
         }
@@ -108,7 +108,7 @@ class SnapshotFindingsTest {
     }
 
     private static List<String> codes(ClusterState seen) {
-        return Findings.withSnapshots(seen).stream()
+        return Findings.detectWithSnapshots(seen).stream()
                 .filter(Finding::matters)
                 .map(finding -> finding.code().id())
                 .toList();

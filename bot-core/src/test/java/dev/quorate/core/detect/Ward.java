@@ -44,11 +44,11 @@ import java.util.stream.IntStream;
 
 /// Three members that run, with metrics, log lines and certificates that a test changes. The metrics and lines are
 /// those of real members; their disks were held up three times, long ago.
-final class Ward {
+public final class Ward {
     static final Duration WINDOW = Duration.ofSeconds(5);
-    static final String KUBEADM = "/etc/kubernetes/pki/etcd/";
+    public static final String KUBEADM = "/etc/kubernetes/pki/etcd/";
 
-    final Scene scene = Scene.of(3);
+    public final Scene scene = Scene.of(3);
 
     private final String version;
     private final Map<Integer, List<String>> first = new HashMap<>();
@@ -64,7 +64,7 @@ final class Ward {
     private Optional<Vitals.Denial> denial = Optional.empty();
     private boolean resampled = true;
 
-    Ward(String version) {
+    public Ward(String version) {
         this.version = version;
         for (var number = 1; number <= 3; number++) {
             scene.version(number, version).host(number, host -> host.installed = Version.parse(version));
@@ -76,12 +76,12 @@ final class Ward {
         }
     }
 
-    Ward() {
+    public Ward() {
         this("3.5.16");
     }
 
     /// A cluster with TLS in which every certificate is right.
-    static Ward secured() {
+    public static Ward secured() {
         var ward = new Ward().bot("good", "ca");
         ward.scene.secure();
         for (var number = 1; number <= 3; number++) {
@@ -94,19 +94,19 @@ final class Ward {
         return ward;
     }
 
-    Ward has(int number, Metric metric, long value) {
+    public Ward has(int number, Metric metric, long value) {
         return goes(number, metric.word(), value, value);
     }
 
     /// Of two lines for one series, the later counts.
-    Ward goes(int number, String series, long from, long to) {
+    public Ward goes(int number, String series, long from, long to) {
         first.get(number).add(series + " " + from);
         second.get(number).add(series + " " + to);
         return this;
     }
 
     /// Adds so many observations of this duration between the two samples.
-    Ward syncs(int number, int count, double seconds) {
+    public Ward syncs(int number, int count, double seconds) {
         var before = sample(second.get(number), Scene.AT).timesOf(Metric.WAL_FSYNC);
         before.buckets()
                 .forEach((bound, total) -> second.get(number)
@@ -115,7 +115,7 @@ final class Ward {
         return this;
     }
 
-    Ward roundTrips(int from, int to, int quick, int slow) {
+    public Ward roundTrips(int from, int to, int quick, int slow) {
         var series = Metric.ROUND_TRIP.word() + "_bucket{To=\"" + Scene.id(to) + "\",le=\"";
         return goes(from, series + "0.1024\"}", quick, quick)
                 .goes(from, series + "0.8192\"}", quick + slow, quick + slow)
@@ -123,7 +123,7 @@ final class Ward {
     }
 
     /// Returns the real line of this version in which the pattern is found.
-    String line(String pattern) {
+    public String line(String pattern) {
         return resource("logs/" + version + ".txt")
                 .lines()
                 .filter(Pattern.compile(pattern).asPredicate())
@@ -131,17 +131,17 @@ final class Ward {
                 .orElseThrow();
     }
 
-    Ward logs(int number, int times, String line) {
+    public Ward logs(int number, int times, String line) {
         return logs(number, times, line, Duration.ofSeconds(20));
     }
 
-    Ward logs(int number, int times, String line, Duration ago) {
+    public Ward logs(int number, int times, String line, Duration ago) {
         logs.computeIfAbsent(number, _ -> new ArrayList<>())
                 .addAll(Collections.nCopies(times, new LogLine(Scene.AT.minus(ago), line)));
         return this;
     }
 
-    Ward process(int number, long openFiles, Optional<HostExam.Throttling> throttling) {
+    public Ward process(int number, long openFiles, Optional<HostExam.Throttling> throttling) {
         processes.put(
                 number,
                 new HostExam.EtcdProcess(
@@ -155,12 +155,12 @@ final class Ward {
         return this;
     }
 
-    Ward examined(int number, UnaryOperator<HostExam> bend) {
+    public Ward examined(int number, UnaryOperator<HostExam> bend) {
         bends.put(number, bend);
         return this;
     }
 
-    Ward database(long bytes, long inUse) {
+    public Ward database(long bytes, long inUse) {
         for (var number = 1; number <= 3; number++) {
             scene.status(
                     number,
@@ -180,21 +180,21 @@ final class Ward {
         return this;
     }
 
-    Ward everywhere(Metric metric, long value) {
+    public Ward everywhere(Metric metric, long value) {
         return has(1, metric, value).has(2, metric, value).has(3, metric, value);
     }
 
-    Ward withoutMetrics(int number) {
+    public Ward withoutMetrics(int number) {
         withoutMetrics.add(number);
         return this;
     }
 
-    Ward atFirstSight() {
+    public Ward atFirstSight() {
         resampled = false;
         return this;
     }
 
-    Ward withoutSsh() {
+    public Ward withoutSsh() {
         files.clear();
         IntStream.rangeClosed(1, 3)
                 .forEach(number ->
@@ -202,7 +202,7 @@ final class Ward {
         return this;
     }
 
-    Ward silent(int number, EndpointView.Silence kind) {
+    public Ward silent(int number, EndpointView.Silence kind) {
         // No detector may depend on the words.
         scene.silent(number, kind, "some words");
         return withoutMetrics(number);
@@ -212,7 +212,7 @@ final class Ward {
         return silent(1, kind).silent(2, kind).silent(3, kind);
     }
 
-    Ward port(int number, Contact contact) {
+    public Ward port(int number, Contact contact) {
         clientPorts.put(number, contact);
         return this;
     }
@@ -221,15 +221,15 @@ final class Ward {
         return port(1, contact).port(2, contact).port(3, contact);
     }
 
-    Ward shows(int number, String certificate, boolean refusesUs) {
+    public Ward shows(int number, String certificate, boolean refusesUs) {
         return port(number, handshake(number, certificate, refusesUs));
     }
 
-    Ward allShow(String certificate, boolean refusesUs) {
+    public Ward allShow(String certificate, boolean refusesUs) {
         return shows(1, certificate, refusesUs).shows(2, certificate, refusesUs).shows(3, certificate, refusesUs);
     }
 
-    Ward showsPeers(int number, String certificate) {
+    public Ward showsPeers(int number, String certificate) {
         peerPorts.put(number, handshake(number, certificate, false));
         return this;
     }
@@ -238,7 +238,7 @@ final class Ward {
         return new Contact.Tls(Scene.address(number).value(), chain(certificate), List.of("CN=etcd-ca"), refusesUs);
     }
 
-    Ward file(int number, Role role, String certificate) {
+    public Ward file(int number, Role role, String certificate) {
         var chain = chain(certificate);
         var path = KUBEADM + role.name().toLowerCase(Locale.ROOT) + ".crt";
         files.computeIfAbsent(number, _ -> new EnumMap<>(Role.class))
@@ -256,7 +256,7 @@ final class Ward {
         return shows(number, certificate, false);
     }
 
-    Ward bot(String certificate, String authority) {
+    public Ward bot(String certificate, String authority) {
         credentials = new Credentials(
                 Optional.of(new Credentials.Pem("/etc/quorate/ca.pem", Optional.of(chain(authority)))),
                 Optional.of(new Credentials.Identity(
@@ -272,7 +272,7 @@ final class Ward {
         return allSilent(EndpointView.Silence.DENIED);
     }
 
-    ClusterState seen() {
+    public ClusterState seen() {
         var state = scene.state();
         var hosts = new HashMap<Address, HostExam>();
         var endpoints = new HashMap<Url, Vitals>();
@@ -298,29 +298,29 @@ final class Ward {
     }
 
     /// Returns what all detectors find, as `code subject`.
-    List<String> found() {
+    public List<String> found() {
         return findings().stream()
                 .map(finding -> finding.code().id() + " " + finding.subject().word())
                 .toList();
     }
 
     /// Returns the only finding, which has to be this one.
-    Finding only(String codeAndSubject) {
+    public Finding only(String codeAndSubject) {
         assertThat(found()).containsExactly(codeAndSubject);
         return findings().getFirst();
     }
 
-    List<Finding> findings() {
-        return Detectors.in(seen()).stream()
+    public List<Finding> findings() {
+        return Detectors.runAll(seen()).stream()
                 .filter(finding -> !finding.code().id().equals("host-not-checked"))
                 .toList();
     }
 
-    static List<String> lines(Finding finding) {
+    public static List<String> lines(Finding finding) {
         return finding.cures().stream().flatMap(cure -> cure.lines().stream()).toList();
     }
 
-    static CertificateChain chain(String name) {
+    public static CertificateChain chain(String name) {
         return CertificateChain.parse(resource("certificates/" + name + ".pem")).orElseThrow();
     }
 
@@ -328,7 +328,7 @@ final class Ward {
         return Metrics.parse(at, String.join("\n", lines)).orElseThrow();
     }
 
-    static String resource(String name) {
+    public static String resource(String name) {
         try (var in = Objects.requireNonNull(Ward.class.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -62,13 +62,15 @@ final class ElectionTest {
 
     @Test
     void a_member_that_was_read_before_the_election_is_read_again() throws Exception {
-        assertThat(Findings.in(observeOldTerm(1, Purpose.DECISION))).noneMatch(Finding::matters);
-        assertThat(Findings.in(observeOldTerm(1, Purpose.POLL))).noneMatch(Finding::matters);
+        assertThat(Findings.detect(observeOldTerm(1, Purpose.DECISION))).noneMatch(Finding::matters);
+        assertThat(Findings.detect(observeOldTerm(1, Purpose.POLL))).noneMatch(Finding::matters);
     }
 
     @Test
     void a_member_that_stays_in_another_term_is_not_waited_for_and_not_called_down() throws Exception {
-        assertThat(Findings.in(observeOldTerm(99, Purpose.DECISION)).getFirst().summary())
+        assertThat(Findings.detect(observeOldTerm(99, Purpose.DECISION))
+                        .getFirst()
+                        .summary())
                 .contains("does not follow the leader");
         assertThat(clock.now()).isBefore(BEGUN.plusSeconds(1));
     }

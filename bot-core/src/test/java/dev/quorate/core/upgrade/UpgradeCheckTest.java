@@ -195,7 +195,7 @@ final class UpgradeCheckTest {
         assertThat(answer(scene, "3.6")).containsOnlyOnce("--proxy");
 
         scene.host(1, host -> host.installed = Optional.of(new Version(3, 6, 17)));
-        assertThat(Findings.in(scene.state()))
+        assertThat(Findings.detect(scene.state()))
                 .filteredOn(finding -> finding.isOn(new Address("10.0.1.1")))
                 .singleElement()
                 .extracting(Finding::summary)

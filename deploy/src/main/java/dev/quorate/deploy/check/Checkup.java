@@ -1,7 +1,7 @@
 package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.OwnTime;
@@ -25,8 +25,8 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tests everything in the configuration and reports the results in the file's order. Every check has a deadline, which
-/// this class enforces even if a port does not.
+/// Tests everything in the configuration and reports the results in the file's order. Every check has a deadline,
+/// which this class enforces even if a port does not.
 public final class Checkup {
     private static final Logger LOG = LoggerFactory.getLogger(Checkup.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -89,7 +89,7 @@ public final class Checkup {
             findings.addAll(awaited(chats));
             findings.addAll(
                     awaited(List.of(paging), WebClient.DEADLINE.multipliedBy(2).plus(GRACE)));
-            SlowBot.note(clock.lostLately()).ifPresent(note -> findings.add(CheckLine.of("bot", note)));
+            SlowBotDetector.noteLostTime(clock.lostLately()).ifPresent(note -> findings.add(CheckLine.of("bot", note)));
             return findings;
         } finally {
             executor.shutdownNow();
@@ -159,7 +159,7 @@ public final class Checkup {
         if (lines.isEmpty() && clock.lostLately().compareTo(GRACE) > 0) {
             return result(part, begun, within.plus(OwnTime.LIMIT))
                     .orElseGet(() -> List.of(CheckLine.fail(
-                            part.name() + ": not checked, because my own machine is too slow", SlowBot.CURE)));
+                            part.name() + ": not checked, because my own machine is too slow", SlowBotDetector.CURE)));
         }
         return lines.orElseGet(() -> List.of(CheckLine.fail(
                 part.name() + ": no answer within " + within.toSeconds() + " s",

@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.detect.ClockSkew;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.host.ClockSkewDetector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.plan.Mask;
@@ -32,7 +32,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
         var odd = seen.lastMemberList().stream()
                 .filter(member -> member.learner() || !seen.asked(member))
                 .toList();
-        var findings = Findings.in(seen).stream()
+        var findings = Findings.detect(seen).stream()
                 .filter(finding -> odd.stream().anyMatch(member -> finding.isOn(member.address())));
         return new ClusterWarnings(seen, findings.toList()).lines();
     }
@@ -48,7 +48,7 @@ record ClusterWarnings(ClusterState seen, List<Finding> findings) {
     }
 
     private Optional<CheckLine> checkOwnClock() {
-        var hosts = ClockSkew.findOnlyOffBot(seen);
+        var hosts = ClockSkewDetector.findOnlyOffBot(seen);
         var what = "the clock on " + Amounts.list(hosts) + " differs from this machine's";
         return hosts.isEmpty()
                 ? Optional.empty()

@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.detect.SlowBot;
+import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.engine.FireDrill.Case;
 import dev.quorate.core.engine.FireDrill.Repair;
@@ -26,7 +26,8 @@ record DrillFindings(ClusterState seen) {
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
             case FireDrill.TooSlow _ ->
-                List.of(CheckLine.warn(about("no repair was tried, because my own machine is too slow"), SlowBot.CURE));
+                List.of(CheckLine.warn(
+                        about("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
             case FireDrill.NoQuorum _ ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because the members cannot be listed"),

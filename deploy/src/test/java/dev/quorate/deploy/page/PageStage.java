@@ -169,7 +169,7 @@ final class PageStage implements Board, AutoCloseable {
     ClusterView look(String name) {
         try {
             var seen = new Checkups(same -> same, clock).at(watched(name), Set.of(Detail.CAUSES));
-            var findings = Findings.in(seen);
+            var findings = Findings.detect(seen);
             return show(new ClusterView(
                     watched(name).inventory(),
                     true,

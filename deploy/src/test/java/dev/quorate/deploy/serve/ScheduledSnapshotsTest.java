@@ -128,7 +128,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                 Path.of(spoiled.path()), FileTime.from(Instant.now().plusSeconds(5)));
         after(Duration.ofMinutes(1));
         after(Duration.ofMinutes(1));
-        assertThat(Findings.in(new ClusterState(
+        assertThat(Findings.detect(new ClusterState(
                                 PROD,
                                 clock.now(),
                                 List.of(port.look(etcd.url(), Await.DEADLINE)),

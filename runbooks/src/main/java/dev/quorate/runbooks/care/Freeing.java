@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Usage;
-import dev.quorate.core.detect.Refilling;
+import dev.quorate.core.detect.data.CompactionAdvice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Planned;
@@ -93,7 +93,7 @@ final class Freeing {
                                         + ", and the quota of "
                                         + one.where() + " is "
                                         + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
-                                Remedy.beforeAskingAgain("Raise " + Refilling.quota(now.seen())
+                                Remedy.beforeAskingAgain("Raise " + CompactionAdvice.locateQuota(now.seen())
                                         + " on every member, and restart one after the"
                                         + " other. Or delete keys, which etcd still"
                                         + " allows: `space` shows the largest"
@@ -152,7 +152,7 @@ final class Freeing {
                         down.where() + " keeps its full database. When it is"
                                 + " back, it can raise the alarm again. Then ask " + BotCommand.FREE_SPACE
                                 + " once more."));
-        remarks.add(Remark.Kind.AFTERWARDS, Refilling.advice(now.seen()));
+        remarks.add(Remark.Kind.AFTERWARDS, CompactionAdvice.describe(now.seen()));
         return remarks.build();
     }
 

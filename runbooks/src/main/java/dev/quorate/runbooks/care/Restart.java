@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -44,14 +44,15 @@ public record Restart(PlanContext now, Member member, EtcdHost place) {
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(guards::unit)
-                .or(() -> Obstacles.toRestart(place.address(), now.seen()).map(refusals::forCause))
+                .or(() -> BlockingFindings.findForRestart(place.address(), now.seen())
+                        .map(refusals::forCause))
                 .or(guards::directory)
                 .or(() -> guards.logOf(member.id(), now.health().id()));
     }
 
     /// Refuses because another member is down. Where its cause is known, its cure replaces `otherwise`.
     static Refusal whileOneIsDown(PlanContext now, Refusals refusals, String why, Remedy otherwise) {
-        return Findings.in(now.seen()).stream()
+        return Findings.detect(now.seen()).stream()
                 .filter(found -> found.matters() && !found.cures().isEmpty())
                 .filter(found -> now.health().voters().stream()
                         .anyMatch(voter -> !now.health().healthy(voter) && found.isOn(voter.address())))

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.settings.RenamedFlag;
 import dev.quorate.runbooks.steps.PlanContext;

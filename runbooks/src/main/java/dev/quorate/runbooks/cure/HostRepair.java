@@ -17,7 +17,7 @@ import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Whereabouts;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -245,7 +245,7 @@ record HostRepair(
     }
 
     StartVerdict startVerdict() {
-        return StartGate.verdict(
+        return StartGate.judge(
                 StartRequest.toRejoin(at(), cluster, members.quorum().voters()), seen);
     }
 

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -109,7 +109,7 @@ public final class MoveMember extends BuiltInRunbook {
     /// Every name and address of a host stands for that host, also one that it has only just got.
     private static Refusal toItsOwnHost(PlanContext now, Member member) {
         var refusals = new Refusals("I did not plan to move " + member.where() + ", because you named its own host.");
-        return Obstacles.on(member.address(), now.seen())
+        return BlockingFindings.findOnHost(member.address(), now.seen())
                 .map(refusals::forCause)
                 .orElseGet(() -> refusals.no(
                         "A move is to another host.",

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.SplitBrain;
-import dev.quorate.core.detect.LastResort;
+import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.RecoveryCheck;
@@ -55,7 +55,7 @@ record KeptSide(LostCluster cluster, SplitBrain split, SplitBrain.Side side) {
             var best = split.sidesWorthKeeping().getFirst();
             return Optional.of(refusals.no(
                     "I see no data to keep on " + side.joinHosts() + ". The sides are " + describeAll() + ".",
-                    Remedy.ofCommand(new LastResort(seen()).recovery(best.source()))));
+                    Remedy.ofCommand(new RebuildSource(seen()).recoverCommand(best.source()))));
         }
         return split.sides().stream()
                 .flatMap(one -> unstoppable(one, refusals).or(() -> foreign(one, refusals)).stream())

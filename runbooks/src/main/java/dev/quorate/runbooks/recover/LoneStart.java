@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.RaftLogReplay;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
@@ -320,7 +320,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .filter(one -> one.hasBegunAfter(chosen)
                         || Stream.of(one, chosen)
                                 .anyMatch(either -> !either.wasRemoved(cluster.seen())
-                                        && Obstacles.isRejectedByPeer(either.address(), cluster.seen())))
+                                        && BlockingFindings.isRejectedByPeer(either.address(), cluster.seen())))
                 .map(one -> "WARNING: " + one.address()
                         + " may have served with another history, and may have writes of its own. That data is"
                         + " neither used nor deleted.")

@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.detect.LastResort;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.data.RebuildSource;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -126,7 +126,7 @@ public final class RecoverCluster extends BuiltInRunbook {
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    Remedy.ofCommand(new LastResort(cluster.seen()).recovery(best.address())));
+                    Remedy.ofCommand(new RebuildSource(cluster.seen()).recoverCommand(best.address())));
         }
         if (chosen.isEmpty()) {
             return refusals.no(
@@ -135,11 +135,12 @@ public final class RecoverCluster extends BuiltInRunbook {
                             ? withoutSurvivors(cluster)
                             : Remedy.ofCommand(
                                     cluster.describeSurvivors(Survivor::holds),
-                                    new LastResort(cluster.seen())
-                                            .recovery(survivors.getFirst().address())));
+                                    new RebuildSource(cluster.seen())
+                                            .recoverCommand(survivors.getFirst().address())));
         }
         if (survivors.size() == 1
-                && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
+                && BlockingFindings.findDatabaseDamage(named.getFirst(), cluster.seen())
+                        .isPresent()) {
             return refusals.unclear(cluster.seen());
         }
 
@@ -158,7 +159,7 @@ public final class RecoverCluster extends BuiltInRunbook {
         }
         var whole = survivors.stream()
                 .filter(one -> !one.crashes() && !one.wasRemoved(cluster.seen()))
-                .filter(one -> !Obstacles.isRejectedByPeer(one.address(), cluster.seen()))
+                .filter(one -> !BlockingFindings.isRejectedByPeer(one.address(), cluster.seen()))
                 .toList();
         if (!cluster.isMajority(whole)
                 || cluster.hasOutdatedPeerUrls()
@@ -223,7 +224,9 @@ public final class RecoverCluster extends BuiltInRunbook {
                                         + chosen.address() + ": " + more.amount() + ", against "
                                         + chosen.amount()
                                         + ".",
-                                Remedy.ofCommand(new LastResort(start.cluster().seen()).recovery(more.address()))
+                                Remedy.ofCommand(new RebuildSource(
+                                                        start.cluster().seen())
+                                                .recoverCommand(more.address()))
                                         .thenByHand("If its data turns out to be unusable, rename its `member`"
                                                 + " directory, keep it, and ask again.")))
                 .orElseGet(start::plan);

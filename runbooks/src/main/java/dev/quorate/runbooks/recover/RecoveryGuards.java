@@ -3,7 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.Refusals;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
-        return Obstacles.ofTheBot(cluster.seen())
+        return BlockingFindings.findBotFault(cluster.seen())
                 .map(refusals::forCause)
                 .or(this::foreign)
                 .or(() -> unseen(lost))

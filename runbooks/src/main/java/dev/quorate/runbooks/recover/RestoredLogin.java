@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotLogin;
-import dev.quorate.core.detect.Figures;
+import dev.quorate.core.detect.facts.Formats;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Remarks;
 import java.util.Optional;
@@ -62,7 +62,7 @@ record RestoredLogin(Snapshot snapshot) {
         if (!(snapshot.login() instanceof SnapshotLogin.Fails(var cause, var name))) {
             return "If my password was another one then, put that into my auth.password-file.";
         }
-        var user = Figures.shell(name);
+        var user = Formats.shellWord(name);
         var grant = "`etcdctl --user=root user grant-role " + user + " root`";
         return switch (cause) {
                     case NO_CREDENTIALS ->

@@ -9,8 +9,8 @@ import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -62,7 +62,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                                 "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable.")))
                 .or(() -> cluster.places().stream()
                         .filter(this::serves)
-                        .flatMap(place -> Obstacles.toRestart(place.address(), seen()).stream())
+                        .flatMap(place -> BlockingFindings.findForRestart(place.address(), seen()).stream())
                         .findFirst()
                         .map(refusals::forCause));
     }
@@ -117,7 +117,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
                             + lost.before().revision() + ". Reading them needs no outage and loses no write; "
                             + BotCommand.DIAGNOSE + " shows how. The restore ends that history.");
         }
-        var isNeeded = Findings.in(seen()).stream().anyMatch(Finding::matters)
+        var isNeeded = Findings.detect(seen()).stream().anyMatch(Finding::matters)
                 || snapshot.provenance().held().isPresent()
                 || Copy.of(snapshot, seen().lineage()).isAheadOf(Copy.of(health, seen()));
         var reading = snapshot.provenance().cluster().equals(Optional.of(health.id()))

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.VersionStep;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.CureCheck;
 import dev.quorate.core.plan.HostCheck;
@@ -97,7 +97,7 @@ record MemberStarts(Renewal renewal, Refusals refusals) {
                 && !host.staysDue()
                 && (!unit.isPod() || unit.startsAtBoot())
                 && unfit(host).isEmpty()
-                && StartGate.verdict(StartRequest.toRejoin(host.at(), renewal.cluster(), voters()), seen())
+                && StartGate.judge(StartRequest.toRejoin(host.at(), renewal.cluster(), voters()), seen())
                         instanceof StartVerdict.Safe;
     }
 

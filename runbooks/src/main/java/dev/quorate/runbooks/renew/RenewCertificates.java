@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.TlsFiles;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CertificateCheck;
@@ -64,7 +64,7 @@ public final class RenewCertificates extends BuiltInRunbook {
             return withoutHosts(seen, refusals, members);
         }
         return sharedHost(members, refusals)
-                .or(() -> Obstacles.toRenew(seen).map(refusals::forCause))
+                .or(() -> BlockingFindings.findForRenewal(seen).map(refusals::forCause))
                 .or(() -> hosts.stream()
                         .flatMap(host -> host.fault().stream())
                         .findFirst()

@@ -14,7 +14,7 @@ import dev.quorate.core.cluster.TlsFiles;
 import dev.quorate.core.cluster.TlsFiles.Use;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.OwnCertificateRenewal;
+import dev.quorate.core.detect.certificates.BotCertificateRenewal;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Remark;
@@ -267,7 +267,7 @@ record RenewalRemarks(Renewal renewal, MemberStarts starts) {
                         + (renewal.isBotShutOut()
                                 ? "has expired too, so I cannot use etcd's API. "
                                 : "ends within 30 days. ")
-                        + Remedy.of(List.of(OwnCertificateRenewal.of(own, seen())))
+                        + Remedy.of(List.of(BotCertificateRenewal.advise(own, seen())))
                                 .inOneLine())
                 .toList();
     }

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Remedy;
-import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -59,7 +59,8 @@ public final class RemoveMember extends BuiltInRunbook {
         var refusals = new Refusals("I did not plan to remove " + member.where() + ".");
         return new DataGuards(refusals, now)
                 .keeps(member.address())
-                .or(() -> Obstacles.defragmenting(member.address(), now.seen()).map(refusals::forCause))
+                .or(() -> BlockingFindings.findDefrag(member.address(), now.seen())
+                        .map(refusals::forCause))
                 .or(() -> guarded(now, refusals, member))
                 .or(() ->
                         now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())

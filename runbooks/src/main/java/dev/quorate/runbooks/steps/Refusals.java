@@ -77,7 +77,7 @@ public record Refusals(String what) {
     /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next
     /// step.
     public Refusal unclear(ClusterState seen) {
-        var causes = Findings.in(seen).stream().filter(Finding::matters).toList();
+        var causes = Findings.detect(seen).stream().filter(Finding::matters).toList();
         var why = causes.stream()
                 .sorted(Comparator.comparing(cause -> cause.subject() instanceof Subject.Host))
                 .limit(MOST_CAUSES)

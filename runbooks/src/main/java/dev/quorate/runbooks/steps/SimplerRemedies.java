@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.detect.BlockingFindings;
 import dev.quorate.core.detect.Findings;
-import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
 
@@ -13,13 +13,13 @@ import java.util.Optional;
 public record SimplerRemedies(Refusals refusals, ClusterState seen) {
     /// Refuses if removing or adding a member would not fix the problem, or would hide it.
     public Optional<Refusal> ofCluster() {
-        return Obstacles.inCluster(seen).map(refusals::forCause);
+        return BlockingFindings.findInCluster(seen).map(refusals::forCause);
     }
 
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
     public Optional<Refusal> onHost(EtcdHost place) {
-        return Obstacles.on(place.address(), seen)
-                .map(cause -> refusals.forCause(cause, Findings.in(seen)))
+        return BlockingFindings.findOnHost(place.address(), seen)
+                .map(cause -> refusals.forCause(cause, Findings.detect(seen)))
                 .or(() -> new ContainerGuards(refusals, place).refusal())
                 .or(() -> new ScriptGuards(refusals, place).bootstrapFlag());
     }

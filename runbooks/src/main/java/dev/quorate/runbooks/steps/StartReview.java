@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Remedy;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;

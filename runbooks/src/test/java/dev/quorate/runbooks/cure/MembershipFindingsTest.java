@@ -132,7 +132,7 @@ class MembershipFindingsTest {
     void the_plan_that_a_finding_names_is_not_refused(String code, Scene scene, String command) {
         var seen = scene.state();
 
-        var finding = Findings.in(seen).stream()
+        var finding = Findings.detect(seen).stream()
                 .filter(found -> found.code().id().equals(code))
                 .findFirst()
                 .orElseThrow();
@@ -210,6 +210,6 @@ class MembershipFindingsTest {
     void a_name_in_the_member_list_is_no_wrong_address() {
         var named = three().member(2, entry(2, "node2", new Url("http", "node2.example", 2380)));
 
-        assertThat(Findings.in(named.state())).extracting(Finding::code).isEmpty();
+        assertThat(Findings.detect(named.state())).extracting(Finding::code).isEmpty();
     }
 }

@@ -117,7 +117,7 @@ class DeletedKeysTest {
                 .state()
                 .with(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
 
-        var finding = Findings.in(seen).getFirst();
+        var finding = Findings.detect(seen).getFirst();
 
         assertThat(finding.matters()).isTrue();
         assertThat(finding.summary()).contains("4988 of 5000 keys", "compacted up to revision 8000");

@@ -285,7 +285,7 @@ class FurthestCopyTest {
                     host.database = Optional.of(new DatabaseEnd(applied - 10, applied));
                 });
             }
-            var command = Findings.in(scene.state()).stream()
+            var command = Findings.detect(scene.state()).stream()
                     .flatMap(finding -> finding.commands().stream())
                     .filter(line -> line.startsWith("recover cluster"))
                     .findFirst()

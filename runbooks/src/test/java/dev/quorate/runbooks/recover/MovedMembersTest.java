@@ -56,7 +56,7 @@ final class MovedMembersTest {
     }
 
     private static List<String> commands(Scene scene) {
-        return Findings.in(scene.state()).stream()
+        return Findings.detect(scene.state()).stream()
                 .filter(Finding::matters)
                 .flatMap(finding -> finding.plainCures().stream())
                 .filter(Cure.Command.class::isInstance)

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.detect.start.StartGate;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.PlannedStarts;
 import dev.quorate.runbooks.stage.RehearsalBot;

@@ -2,7 +2,7 @@ package dev.quorate.http.monitoring;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.detect.CertificateEnd;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 /// is too slow for every scrape of many clusters.
 final class KnownCertificates {
 
-    private record Known(Set<Object> shown, Map<CertificateEnd.What, Instant> ends) {}
+    private record Known(Set<Object> shown, Map<CertificateExpiry.Kind, Instant> ends) {}
 
     private final Map<ClusterName, Known> known = new HashMap<>();
 
     /// Returns the first end among the certificates of each kind.
-    Map<CertificateEnd.What, Instant> in(ClusterState seen) {
+    Map<CertificateExpiry.Kind, Instant> in(ClusterState seen) {
         var shown = seen.exam().endpoints().values().stream()
                 .flatMap(vitals -> Stream.<Object>of(vitals.credentials(), vitals.clientPort(), vitals.peerPort()))
                 .collect(Collectors.toSet());
@@ -28,8 +28,8 @@ final class KnownCertificates {
         if (before != null && before.shown().equals(shown)) {
             return before.ends();
         }
-        var ends = new EnumMap<CertificateEnd.What, Instant>(CertificateEnd.What.class);
-        CertificateEnd.in(seen).forEach(one -> ends.putIfAbsent(one.what(), one.notAfter()));
+        var ends = new EnumMap<CertificateExpiry.Kind, Instant>(CertificateExpiry.Kind.class);
+        CertificateExpiry.listAll(seen).forEach(one -> ends.putIfAbsent(one.what(), one.notAfter()));
         known.put(seen.name(), new Known(shown, ends));
         return ends;
     }

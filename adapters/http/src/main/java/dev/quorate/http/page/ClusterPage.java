@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotCatalog;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.CertificateEnd;
+import dev.quorate.core.detect.certificates.CertificateExpiry;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.watch.ClusterView;
@@ -96,7 +96,7 @@ record ClusterPage(
                         .map(proof -> Words.span(proof.at(), now) + " ago")
                         .orElse(""),
                 older > 0 ? Words.count(older, "older snapshot") : "",
-                view.seen().map(CertificateEnd::in).orElse(List.of()).stream()
+                view.seen().map(CertificateExpiry::listAll).orElse(List.of()).stream()
                         .map(one -> certificate(one, now))
                         .toList(),
                 view.inventory().endpoints().stream()
@@ -196,7 +196,7 @@ record ClusterPage(
                 remarks);
     }
 
-    private static Certificate certificate(CertificateEnd one, Instant now) {
+    private static Certificate certificate(CertificateExpiry one, Instant now) {
         var days = one.daysLeft(now);
         return new Certificate(
                 one.where().word(),

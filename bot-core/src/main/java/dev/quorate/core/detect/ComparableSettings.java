@@ -1,0 +1,82 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.settings.SettingNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the next start of a member would get, in a form that can be compared between members and shown to people.
+///
+/// - `values`: by the name of the flag, or of a variable that is not etcd's
+record ComparableSettings(SortedMap<String, String> values, List<String> ownNames) {
+
+    /// What each member has for itself, or reads only when it first joins.
+    private static final Pattern OWN = Pattern.compile("name|initial-cluster.*|discovery.*|config-file");
+    /// A value is shown only if both its name and its form are known. Any other may be a secret.
+    private static final Pattern PLAIN =
+            Pattern.compile("([\\w.-]*-(interval|timeout|count|bytes|limit|check|tls|auth|ticks|ops|retention)"
+                    + "|(experimental-)?(max|enable|force|pre|strict)-[\\w-]*)=(true|false|-?\\d{1,13}(ms|s|m|h)?)"
+                    + "|(log-level|logger|auto-compaction-mode|v2-deprecation|proxy)=[a-z-]{1,20}"
+                    + "|(cipher-suites|tls-m..-version)=TLS[\\w.,]*"
+                    + "|[\\w.-]*(cert|key|ca|crl)-file=/[\\w./-]*|(data|wal)-dir=/[\\w./-]*"
+                    + "|[\\w-]*-urls=(https?://[\\w.:\\[\\]-]++,?)++");
+
+    static ComparableSettings of(HostView.UnitFacts unit, HostView.Facts facts, Address host) {
+        var values = new TreeMap<String, String>();
+        var environment = unit.startEnvironment();
+        var flags = Stream.concat(
+                EtcdCommand.flags(unit).stream().filter(flag -> flag.length() > 1),
+                environment.keySet().stream().filter(SettingNames::isVariable).map(SettingNames::toFlag));
+        unit.configFile()
+                .ifPresentOrElse(
+                        file -> values.putAll(file.settings()),
+                        () -> flags.forEach(flag -> unit.setting(SettingNames.toVariable(flag))
+                                // A switch has no value, so the next word was read.
+                                .ifPresent(value ->
+                                        values.put(flag, value.startsWith("--") || value.isEmpty() ? "true" : value))));
+        environment.forEach((name, value) -> {
+            if (!name.startsWith("ETCD")) {
+                values.put(name, value);
+            }
+        });
+        values.keySet().removeIf(OWN.asMatchPredicate());
+        return new ComparableSettings(
+                values,
+                Stream.of(host.value(), facts.hostName(), unit.memberName())
+                        .filter(name -> !name.isEmpty())
+                        .toList());
+    }
+
+    /// Returns the value without what is the member's own: its names, its addresses, and its number in a path.
+    Optional<String> comparableValue(String name) {
+        return Optional.ofNullable(values.get(name)).map(value -> {
+            if (name.endsWith("-urls")) {
+                return Stream.of(value.split(",", -1))
+                        .map(url -> url.strip().replaceFirst("//(?!localhost|127\\.|\\[::1])(\\[.*]|[^:]*)", "//"))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(","));
+            }
+            var general = ownNames.stream().reduce(value, (text, own) -> text.replace(own, ""));
+            return value.startsWith("/") ? general.replaceAll("\\d", "") : general;
+        });
+    }
+
+    /// Returns the value, `unset`, or empty if it must not be shown.
+    Optional<String> displayValue(String name) {
+        var value = values.get(name);
+        return value == null
+                ? Optional.of("unset")
+                : Optional.of(value)
+                        .filter(_ -> PLAIN.matcher(name + "=" + value).matches())
+                        .map(Formats::printable);
+    }
+}

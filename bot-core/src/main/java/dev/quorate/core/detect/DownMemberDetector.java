@@ -1,0 +1,38 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+/// Reports one cause for each host whose etcd is down, the first in the list. The later ones often follow from it: an
+/// unmounted disk also looks like lost data, and every crash loop may end at the start limit.
+
+public record DownMemberDetector(List<HostCause> causes) implements Detector {
+
+    public DownMemberDetector {
+        causes = List.copyOf(causes);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return causes.stream().flatMap(cause -> cause.codes().stream()).toList();
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedHost.all(seen)
+                .filter(host -> !host.isUp())
+                .flatMap(host -> causes.stream()
+                        .flatMap(cause -> cause.detect(host).stream())
+                        .limit(1)
+                        .map(finding -> SetupChanges.addBeforeStart(finding, host))
+
+                        // A fault on a spare host harms nobody yet.
+                        .map(finding -> host.isMember() ? finding : finding.as(Severity.NOTE)))
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.start.StartGate;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The way out of a run that has stopped or halted. No other plan can run beside it, so that depends on whether hands
+/// can cure what else is wrong.
+///
+/// - `found`: the other findings that the run does not explain, with all their cures
+record HaltedRunCures(OpenRun run, List<Finding> found, ClusterState seen) {
+    List<Cure> advise() {
+        if (run.state() == OpenRun.State.STUCK) {
+            return List.of(abortCommand("The plan cannot go on. End it."));
+        }
+        var causes = found.stream().filter(Finding::matters).toList();
+        return causes.stream()
+                .filter(cause -> needsPlan(cause) && !isStartedAgain(cause))
+                .findFirst()
+                .map(this::adviseAbortFirst)
+                .or(() -> adviseOnAbsentHosts(causes))
+                .or(() -> causes.stream()
+                        .flatMap(cause -> adviseManualFix(cause).stream())
+                        .findFirst())
+                .or(this::adviseOnSettings)
+                .or(() ->
+                        causes.stream().filter(this::isStartedAgain).findFirst().map(this::adviseStartAgain))
+                .orElseGet(this::adviseWithoutCause);
+    }
+
+    private static boolean needsPlan(Finding cause) {
+        return switch (cause.layer()) {
+            case PROCESS, DATA -> true;
+            case HOST -> !cause.cures().isEmpty() && cause.cures().getFirst() instanceof Cure.Command;
+            case BOT, CLUSTER, LOAD, UNKNOWN -> false;
+        };
+    }
+
+    /// `resume` and `retry` start a member again that the run had started, if that is all it needs.
+    private boolean isStartedAgain(Finding cause) {
+        return run.state() != OpenRun.State.HALTED_AGAIN
+                && cause.subject() instanceof Subject.Host(var host)
+                && run.started().contains(host)
+                && cause.isCuredOnlyBy(BotCommand.start(host));
+    }
+
+    private List<Cure> adviseStartAgain(Finding cause) {
+        return List.of(
+                continueCommand("Let the plan go on. It starts etcd on "
+                        + cause.subject().word() + " again."),
+                abortCommand("Or abort the plan."));
+    }
+
+    private List<Cure> adviseAbortFirst(Finding cause) {
+        return List.of(
+                abortCommand(cause.subject().word() + " needs a plan of its own. End this one first."),
+                continueCommand("If you have put that right yourself, go on instead."));
+    }
+
+    private Optional<List<Cure>> adviseOnAbsentHosts(List<Finding> causes) {
+        var away = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .filter(host -> run.hosts().contains(host) || causes.stream().anyMatch(cause -> cause.isOn(host)))
+                .toList();
+        return away.isEmpty()
+                        || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))
+                ? Optional.empty()
+                : Optional.of(List.of(new Cure.Choice(
+                        AbsentHostCures.askIfReturning(away),
+                        thenContinue(AbsentHostCures.adviseBringBack(away, seen)),
+                        List.of(abortCommand("End the plan.")))));
+    }
+
+    private Optional<List<Cure>> adviseManualFix(Finding cause) {
+        return Optional.of(Findings.keepManualCures(cause.cures()))
+                .filter(cures -> !cures.isEmpty() && (cause.layer() == Layer.HOST || cause.layer() == Layer.BOT))
+                .map(this::thenContinue);
+    }
+
+    /// The gate would refuse the start of a member that the run has stopped.
+    private Optional<List<Cure>> adviseOnSettings() {
+        return run.hosts().stream()
+                .sorted()
+                .filter(host -> seen.unit(host)
+                        .filter(unit -> unit.stopped() && !unit.forcesNewCluster())
+                        .isPresent())
+                .flatMap(host -> StartGate.judgeSettings(StartRequest.toRejoin(host, seen), seen)
+                                instanceof StartVerdict.Unsafe unsafe
+                        ? Stream.of(thenContinue(List.of(new Cure.ByHand(unsafe.why() + " " + unsafe.instead()))))
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private List<Cure> thenContinue(List<Cure> byHand) {
+        return Stream.concat(byHand.stream(), Stream.of(continueCommand("Then let the plan go on.")))
+                .toList();
+    }
+
+    private List<Cure> adviseWithoutCause() {
+        return switch (run.state()) {
+            case HALTED_AGAIN ->
+                List.of(
+                        abortCommand("A retry has not helped. Abort the plan."),
+                        continueCommand("If you have cured the cause since, try that step again instead."));
+            case STOPPED -> List.of(continueCommand("Let the plan finish."), abortCommand("Or abort the plan."));
+            case HALTED, STUCK, RUNNING, WAITING ->
+                List.of(continueCommand("Try that step again."), abortCommand("Or abort the plan."));
+        };
+    }
+
+    private Cure continueCommand(String words) {
+        return new Cure.Command(
+                words, run.state() == OpenRun.State.STOPPED ? BotCommand.resume(run) : BotCommand.retry(run));
+    }
+
+    private Cure abortCommand(String words) {
+        return new Cure.Command(words, BotCommand.abort(run));
+    }
+}

@@ -1,0 +1,323 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.data.RebuildSource;
+import dev.quorate.core.detect.data.RefoundedCluster;
+import dev.quorate.core.detect.data.SetAsideData;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.members.PeerSchemeDetector;
+import dev.quorate.core.detect.members.PeerUrlDetector;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what a missing quorum calls for. A recovery by force is advised only when a majority's data is seen to be
+/// gone. While a majority may still have its data, bringing those members back loses nothing.
+record QuorumLoss(ClusterState seen, List<Finding> found) {
+    static final Code WAITING = new Code(
+            "no-quorum",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "`etcdserver: no leader`, and requests time out.",
+            "Most members are down or cut off, but may still have their data.",
+            "Cure those members. No recovery by force is needed.");
+    static final Code HOSTS_AWAY = new Code(
+            "majority-unreachable",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "There is no quorum, and most hosts do not answer.",
+            "The hosts are off or cut off, or gone for good.",
+            "Bring them back. Only if they are gone for good, `recover cluster from X`.");
+    static final Code LOST = new Code(
+            "majority-lost",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "There is no quorum, and most members cannot start.",
+            "The data of a majority is gone or damaged.",
+            "`recover cluster from X`, or `restore cluster from latest` if no member has data.");
+    static final Code ALL_MOVED = new Code(
+            "all-peer-urls-wrong",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "There is no leader since all members got other addresses.",
+            "The member list in the data still has the old peer URLs.",
+            "Let the members listen at the old URLs too, or `recover cluster from X`.");
+    static final Code HIDDEN = new Code(
+            "quorum-hidden",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate sees no quorum, but clients work.",
+            "Quorate cannot reach the client ports.",
+            "Stop nothing. Repair the way to the client ports.");
+
+    private static final String MOVED_DATA =
+            "If somebody has changed the data-dir, the data may lie at the old place: search each host with `find /"
+                    + " -path '*/member/snap/db' -not -path '/proc/*'`.";
+    private static final String EFFECT = "Reads and writes fail.";
+
+    Optional<Finding> diagnose() {
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
+                || found.stream().anyMatch(one -> one.layer() == Layer.BOT && one.matters())) {
+            return Optional.empty();
+        }
+        var growing = Copies.growing(seen);
+        if (!growing.isEmpty()) {
+            return Optional.of(HIDDEN.at(new Subject.Bot(), "The cluster has a quorum, and only I cannot reach it.")
+                    .shownBy(Clue.read(seen.at(), "the data on " + growing.getFirst() + " grows"))
+                    .curedBy(new Cure.ByHand("Stop nothing. Check the network from my host to etcd's client ports.")));
+        }
+        var members = seen.voterHosts().stream().distinct().sorted().toList();
+        var majority = members.size() / 2 + 1;
+        var withoutData = members.stream().filter(this::lacksData).toList();
+        var away = members.stream()
+                .filter(new RebuildSource(seen).absentHosts()::contains)
+                .toList();
+        var others = members.stream()
+                .filter(host -> !withoutData.contains(host) && !away.contains(host))
+                .toList();
+        if (members.size() - withoutData.size() < majority) {
+            return Optional.of(majorityLostFinding(withoutData, away));
+        }
+        var moved = Whereabouts.ofAllMoved(seen);
+        if (moved.size() >= majority
+                && found.stream().noneMatch(one -> one.code().equals(PeerSchemeDetector.DIFFERS))) {
+            return Optional.of(allMovedFinding(moved, away));
+        }
+        return Optional.of(
+                others.size() < majority
+                                && seen.hosts().stream()
+                                        .anyMatch(host -> host.seen().isPresent())
+                        ? hostsAwayFinding(away)
+                        : waitingFinding(away));
+    }
+
+    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And
+    /// who has no vote is not why the quorum is missing.
+    boolean explains(Finding finding) {
+        if (!finding.code().equals(UnexplainedFaults.DOWN) || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return false;
+        }
+        var voters = seen.voterHosts();
+        var waiting = voters.stream()
+                .filter(host ->
+                        seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                                && Copy.on(host, seen).isPresent()
+                                && !lacksData(host)
+                                && !hasHostFault(host))
+                .toList();
+        return voters.stream().noneMatch(finding::isOn)
+                || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
+    }
+
+    private boolean lacksData(Address host) {
+        return found.stream().anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.DATA)
+                && !hasHostFault(host);
+    }
+
+    private boolean hasHostFault(Address host) {
+        return found.stream()
+                .anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.HOST && finding.matters());
+    }
+
+    private Finding waitingFinding(List<Address> away) {
+        var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(describeCopies());
+        if (found.stream().anyMatch(Finding::matters)) {
+            var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
+            return isStartBarred()
+                    ? addRebuildCures(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
+                    : away.isEmpty()
+                                    || seen.hosts().stream()
+                                            .allMatch(host -> host.seen().isEmpty())
+                            ? returns
+                            : addRebuildCures(returns, away);
+        }
+        return finding.meaning(EFFECT
+                        + " The members run, and I do not know why they elect no leader. The usual causes are"
+                        + " a blocked peer port and a slow disk.")
+                .curedBy(seen.answered().stream()
+                        .limit(1)
+                        .map(view -> new Cure.Command(
+                                "Read what a member says:",
+                                BotCommand.logs(view.endpoint().address())))
+                        .toList());
+    }
+
+    /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
+    private boolean isStartBarred() {
+        var stopped = found.stream()
+                .filter(one -> one.matters() && one.layer() == Layer.PROCESS)
+                .toList();
+        return !stopped.isEmpty()
+                && stopped.stream().allMatch(one -> one.cures().isEmpty());
+    }
+
+    private Finding hostsAwayFinding(List<Address> away) {
+        var isSilent = away.stream().allMatch(host -> AbsentHostCures.isAway(host, seen));
+        var finding = isSilent
+                ? HOSTS_AWAY
+                        .inCluster("There is no quorum, because I reach neither etcd nor SSH on "
+                                + Formats.joinWithAnd(away) + ".")
+                        .meaning(EFFECT
+                                + " Either the hosts are down, or the network is split and they still serve clients."
+                                + " Their console tells which.")
+                : HOSTS_AWAY
+                        .inCluster("There is no quorum without " + Formats.joinWithAnd(away)
+                                + ", where etcd does not run.")
+                        .meaning(EFFECT);
+        return addRebuildCures(finding.shownBy(describeCopies()), away);
+    }
+
+    private Finding allMovedFinding(List<Whereabouts> moved, List<Address> away) {
+        var finding = ALL_MOVED
+                .inCluster("There is no quorum, because the member list has the old peer URL of every member.")
+                .shownBy(describeCopies())
+                .meaning(EFFECT + " The data is intact, but the list cannot be changed without a quorum.");
+        var fix = new Cure.Command(
+                "Restart etcd on each. When the quorum is back, correct one entry after the other:",
+                BotCommand.fixPeerUrl(moved.getFirst().host()));
+        return finding.curedBy(new Cure.Choice(
+                "Can the hosts use their old addresses for a few minutes?",
+                Stream.concat(moved.stream().map(PeerUrlDetector::adviseListedUrl), Stream.of(fix))
+                        .toList(),
+                addRebuildCures(finding, away).cures()));
+    }
+
+    private Finding majorityLostFinding(List<Address> withoutData, List<Address> away) {
+        return addRebuildCures(
+                LOST.inCluster("The quorum cannot return by itself: the data on " + Formats.joinWithAnd(withoutData)
+                                + " is gone or damaged.")
+                        .shownBy(describeCopies())
+                        .meaning(EFFECT),
+                away);
+    }
+
+    /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
+    private Finding addRebuildCures(Finding finding, List<Address> away) {
+        var cures = adviseRebuild();
+        if (away.isEmpty()) {
+            return finding.curedBy(cures);
+        }
+        return finding.curedBy(new Cure.Choice(AbsentHostCures.askIfReturning(away), adviseBringBack(away), cures));
+    }
+
+    private List<Cure> adviseBringBack(List<Address> away) {
+        var silent =
+                away.stream().filter(host -> AbsentHostCures.isAway(host, seen)).toList();
+        return silent.isEmpty()
+                ? found.stream()
+                        .filter(one -> one.isOn(away.getFirst())
+                                && one.layer() == Layer.HOST
+                                && !one.cures().isEmpty())
+                        .findFirst()
+                        .map(Finding::cures)
+                        .orElse(List.of(new Cure.ByHand("Put etcd's unit or manifest back on "
+                                + Formats.joinWithAnd(away) + ". That loses nothing.")))
+                : AbsentHostCures.adviseBringBack(silent, seen);
+    }
+
+    private List<Cure> adviseRebuild() {
+        var resort = new RebuildSource(seen);
+        // A move to new disks looks like a new cluster too, so members must also reject each other.
+        var founders = RefoundedCluster.findFounders(seen);
+        var second = !founders.isEmpty()
+                        && seen.voterHosts().stream().anyMatch(host -> BlockingFindings.isRejectedByPeer(host, seen))
+                ? founders
+                : List.<Address>of();
+        Predicate<Address> isUnfit = host -> isDamaged(host) || second.contains(host);
+        var survivor = resort.rankSurvivors().stream().filter(isUnfit.negate()).findFirst();
+        var snapshot = resort.findBetterSnapshot(survivor);
+        if (survivor.isPresent() && snapshot.isEmpty()) {
+            var inTheWay = resort.rankSurvivors().stream()
+                    .takeWhile(isUnfit)
+                    .flatMap(host -> adviseSetAside(host, second.contains(host)).stream());
+            var recovery = new Cure.Command(
+                    "Rebuild the cluster from " + survivor.get()
+                            + ", which has the newest intact data that I could read. Writes that never reached it will"
+                            + " be lost.",
+                    resort.recoverCommand(survivor.get()));
+            var usual = Stream.concat(inTheWay, Stream.of(recovery)).toList();
+            return Copy.on(survivor.get(), seen)
+                    .map(best -> new SetAsideData(seen)
+                            .adviseIfAhead(
+                                    best,
+                                    adviseStopToCompare(survivor.get(), best).orElse(usual)))
+                    .orElse(usual);
+        }
+        var restore = snapshot.<Cure>map(one -> new Cure.Command(
+                        (survivor.isEmpty() ? MOVED_DATA + " Otherwise restore" : "Restore") + " the snapshot of "
+                                + Utc.day(one.at())
+                                + ". Writes since then will be lost, and what is on the hosts is set aside.",
+                        resort.restoreCommand(one)))
+                .orElseGet(() -> new Cure.ByHand("I have no snapshot of this cluster. Delete nothing. " + MOVED_DATA
+                        + " Otherwise restore a backup of your own with `etcdutl snapshot restore`."));
+        var salvage = found.stream()
+                .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
+                .flatMap(one -> one.cures().stream());
+        var best = snapshot.map(one -> Copy.of(one, seen.lineage()))
+                .orElseGet(() -> Copy.atRevision(Optional.empty(), 1, seen.lineage()));
+        return new SetAsideData(seen)
+                .adviseIfAhead(best, Stream.concat(salvage, Stream.of(restore)).toList());
+    }
+
+    /// The log of a member that runs is not read, and its database lags behind. So a snapshot or a directory that was
+    /// set aside may have more.
+    private Optional<List<Cure>> adviseStopToCompare(Address survivor, Copy known) {
+        var rivals = Stream.concat(
+                new SetAsideData(seen).candidates().map(aside -> Copy.of(aside, seen.lineage())),
+                seen.catalog().bestToRestore().stream().map(snapshot -> Copy.of(snapshot, seen.lineage())));
+        var isUndecided = known.source() == Copy.Source.DATABASE && rivals.anyMatch(rival -> rival.mayBeAheadOf(known));
+        return seen.unit(survivor)
+                .filter(unit -> isUndecided && !unit.stopped())
+                .map(unit -> List.of(
+                        new Cure.ByHand(
+                                "A snapshot or a backup may have more data than " + survivor
+                                        + ". I can compare them only after you stop etcd on " + survivor + ".",
+                                unit.stopCommand()),
+                        new Cure.Command("Then I can name the best copy.", BotCommand.DIAGNOSE)));
+    }
+
+    private boolean isDamaged(Address host) {
+        return found.stream().anyMatch(one -> one.isOn(host) && DamagedDataCause.barsRecovery(one));
+    }
+
+    /// A recovery is refused while another host has more, even in files from which etcd cannot start.
+    private Optional<Cure> adviseSetAside(Address host, boolean hasBegunAgain) {
+        var why = hasBegunAgain
+                ? "etcd on " + host + " began again with an empty disk, so its higher revision is of another history."
+                : "The damaged data on " + host + " may go further, but etcd cannot start from it.";
+        return seen.unit(host)
+                .flatMap(unit -> seen.data(host)
+                        .map(data -> new Cure.ByHand(
+                                why + " On " + host + ", set it aside. This deletes nothing.",
+                                unit.stopCommand(),
+                                SetAsideData.focusOn(host, unit, data)
+                                        .moveAside(hasBegunAgain ? "second" : "damaged"))));
+    }
+
+    private List<Clue> describeCopies() {
+        var held = Copies.held(seen);
+        return held.isEmpty()
+                ? List.of()
+                : List.of(Clue.read(
+                        seen.at(), held.stream().map(Copies.Held::words).collect(Collectors.joining(", "))));
+    }
+}

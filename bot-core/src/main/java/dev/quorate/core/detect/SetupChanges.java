@@ -1,0 +1,144 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.host.LoggedFaultCheck;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Where no cause is known, says how a member differs from its own past, and from the members that work.
+record SetupChanges(ObservedMember member) {
+    /// How far back a change counts if the log does not tell when etcd was last ready.
+    private static final Duration WITHOUT_LOG = Duration.ofDays(7);
+    private static final int MOST_FILES = 4;
+
+    /// etcd may say that it is ready, and fail over a setting of its client port a moment later.
+    private static final Duration SAME_START = Duration.ofSeconds(2);
+
+    private static final Pattern OWN_ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+
+    /// A finding that only asks for a start is not the whole truth if etcd has ended with an error, and nothing shows
+    /// that its cause is gone.
+    static Finding addBeforeStart(Finding finding, ObservedHost host) {
+        var onlyStarts = finding.layer() == Layer.PROCESS
+                && !finding.cures().isEmpty()
+                && finding.cures().getFirst() instanceof Cure.Command;
+        if (!onlyStarts || host.isStopped() || new LoggedFaultCheck(host).isFixed()) {
+            return finding;
+        }
+        return FatalLine.in(host.lastStart().lines())
+                .flatMap(fatal -> ObservedMember.at(host.address(), host.seen())
+                        .flatMap(member -> new SetupChanges(member).addAfterError(fatal, finding.keeping(_ -> false))))
+                .map(checked -> checked.curedBy(finding.cures()))
+                .orElse(finding);
+    }
+
+    /// Returns the finding with what to check. A file that was changed after the error may be its cure.
+    private Optional<Finding> addAfterError(LogLine fatal, Finding finding) {
+        var newest = changedFiles().stream().findFirst().map(Map.Entry::getValue);
+        if (newest.filter(fatal.at()::isBefore).isPresent()) {
+            return Optional.empty();
+        }
+        if (newest.isPresent() && lastReadyAt().isPresent()) {
+            return Optional.of(addTo(finding));
+        }
+        if (!OWN_ERROR.matcher(fatal.text()).find()) {
+            return Optional.empty();
+        }
+        return Optional.of(addTo(finding.curedBy(new Cure.ByHand("On " + member.host()
+                + ", remove the cause of the error that etcd has logged. Skip this if it is done already."))));
+    }
+
+    /// Adds what was found as evidence, and what to check as a cure.
+    Finding addTo(Finding finding) {
+        var now = member.seen().at();
+        var differences = SetupDifferences.of(member);
+        var unlike = "Unlike on " + differences.modelNames() + ", ";
+        var differing = Stream.of(differences.compareHosts(), differences.compareSettings())
+                .filter(clauses -> !clauses.isEmpty())
+                .map(clauses -> new Clue(now, unlike + String.join("; ", clauses) + ".", true))
+                .toList();
+        var files = changedFiles();
+        var found = finding.shownBy(describeChanges(files).stream().toList()).shownBy(differing);
+        if (!files.isEmpty()) {
+            return found.curedBy(new Cure.ByHand("On " + member.host() + ", check the last change to "
+                    + Formats.printable(files.getFirst().getKey()) + ", and take it back if it was a mistake."));
+        }
+        if (!differing.isEmpty()) {
+            return found.curedBy(new Cure.ByHand("On " + member.host() + ", correct what differs from "
+                    + differences.modelNames() + ", unless it is meant to."));
+        }
+        return differences.models().isEmpty()
+                ? found
+                : found.shownBy(
+                        Clue.read(now, "I see no difference from the setup of " + differences.modelNames() + "."));
+    }
+
+    private Optional<Clue> describeChanges(List<Map.Entry<String, Instant>> files) {
+        var booted = timeline().booted().filter(periodStart()::isBefore).map(at -> "the host booted at " + Utc.day(at));
+        var clauses = Stream.concat(
+                        files.stream()
+                                .limit(MOST_FILES)
+                                .map(file ->
+                                        Formats.printable(file.getKey()) + " changed at " + Utc.day(file.getValue())),
+                        booted.stream())
+                .toList();
+        var period = lastReadyAt()
+                .map(at -> "Since etcd was last ready, at " + Utc.day(at))
+                .orElse("In the last " + WITHOUT_LOG.toDays() + " days");
+        return Optional.of(period)
+                .filter(_ -> !timeline().files().isEmpty())
+                .map(words -> Clue.read(
+                        member.seen().at(),
+                        words + ": " + (clauses.isEmpty() ? "no file of its setup changed" : String.join("; ", clauses))
+                                + "."));
+    }
+
+    /// The newest first.
+    private List<Map.Entry<String, Instant>> changedFiles() {
+        return timeline().files().entrySet().stream()
+                .map(file -> Map.entry(file.getKey(), file.getValue().changed()))
+                .filter(file -> file.getValue().isAfter(periodStart()))
+                .sorted(Map.Entry.<String, Instant>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
+                .toList();
+    }
+
+    private Instant periodStart() {
+        return lastReadyAt().orElse(member.hostTime().minus(WITHOUT_LOG));
+    }
+
+    private Optional<Instant> lastReadyAt() {
+        var log = member.seen().exam().log(member.host());
+        var failures = log.stream()
+                .filter(line -> OWN_ERROR.matcher(line.text()).find())
+                .map(LogLine::at)
+                .toList();
+        return log.reversed().stream()
+                .filter(line -> StartLog.READY.matcher(line.text()).find())
+                .map(LogLine::at)
+                .filter(at ->
+                        failures.stream().noneMatch(end -> !end.isBefore(at) && end.isBefore(at.plus(SAME_START))))
+                .findFirst()
+                .or(timeline()::ready);
+    }
+
+    private HostTimes timeline() {
+        return member.inspection().map(HostExam::timeline).orElse(HostTimes.UNKNOWN);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.certificates.MemberCertificate;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.host.LostAddressCause;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// How the setup of a member differs from that of the members that work. Only what all of those have in common counts.
+record SetupDifferences(ObservedMember member, List<ObservedMember> models) {
+    private static final int MOST_SETTINGS = 6;
+
+    /// Without a quorum, the members that still answer are the best there are.
+    static SetupDifferences of(ObservedMember member) {
+        // A masked unit shows no settings.
+        var others = member.others().stream()
+                .filter(other -> other.hasUnit(unit -> !unit.masked()) && member.hasUnit(unit -> !unit.masked()))
+                .toList();
+        var serving = others.stream().filter(ObservedMember::isServing).toList();
+        return new SetupDifferences(
+                member,
+                serving.isEmpty()
+                        ? others.stream().filter(ObservedMember::isAnswering).toList()
+                        : serving);
+    }
+
+    String modelNames() {
+        return ObservedMember.listHosts(models);
+    }
+
+    /// Returns a clause for each difference in the program, its user, the certificates and the address.
+    List<String> compareHosts() {
+        var program = describeDifference("etcd's version", SetupDifferences::findVersion)
+                .or(() -> describeDifference("the image", SetupDifferences::findImage))
+                .or(() -> describeDifference("the size of etcd's program", SetupDifferences::findProgramSize));
+        return Stream.of(
+                        program,
+                        describeDifference("the unit's user", SetupDifferences::findUser),
+                        describeDifference("the issuer of the peer certificate", one -> findIssuer(one, Role.PEER)),
+                        describeDifference("the issuer of the server certificate", one -> findIssuer(one, Role.SERVER)),
+                        findOtherValue(one -> MemberCertificate.findChain(one, Role.PEER_CA)
+                                        .map(ca -> Set.copyOf(ca.all())))
+                                .map(_ -> "the CA file for peers has other certificates"),
+                        findOtherValue(one -> MemberCertificate.findChain(one, Role.CLIENT_CA)
+                                        .map(ca -> Set.copyOf(ca.all())))
+                                .map(_ -> "the CA file for clients has other certificates"),
+                        findOtherValue(LostAddressCause::hasPeerAddress)
+                                .filter(theirs -> theirs)
+                                .map(_ -> "the host does not have the address of its peer URL"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /// Returns a clause for each setting that differs.
+    List<String> compareSettings() {
+        if (models.isEmpty()) {
+            return List.of();
+        }
+        var own = readSettings(member);
+        var theirs = models.stream().map(SetupDifferences::readSettings).toList();
+        var model = theirs.getFirst();
+        var all = Stream.concat(own.values().keySet().stream(), model.values().keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !own.comparableValue(name).equals(model.comparableValue(name)))
+                .filter(name -> theirs.stream()
+                        .allMatch(other -> other.comparableValue(name).equals(model.comparableValue(name))))
+                .map(name -> Formats.printable(name)
+                        + describeValues(
+                                own.displayValue(name),
+                                model.displayValue(name),
+                                model.values().containsKey(name)))
+                .toList();
+        return all.size() <= MOST_SETTINGS
+                ? all
+                : Stream.concat(
+                                all.stream().limit(MOST_SETTINGS),
+                                Stream.of(all.size() - MOST_SETTINGS + " more differ"))
+                        .toList();
+    }
+
+    private static String describeValues(Optional<String> own, Optional<String> theirs, boolean isSetThere) {
+        if (own.isPresent() && theirs.isPresent()) {
+            return " is " + own.get() + ", not " + theirs.get();
+        }
+        if (own.filter("unset"::equals).isPresent()) {
+            return " is unset";
+        }
+        return isSetThere ? " has another value" : " is set only here";
+    }
+
+    private Optional<String> describeDifference(String what, Function<ObservedMember, Optional<String>> fact) {
+        return findOtherValue(fact)
+                .flatMap(theirs -> fact.apply(member).map(own -> what + " is " + own + ", not " + theirs));
+    }
+
+    /// Returns what the models have, if the member is known to have something else.
+    private <T> Optional<T> findOtherValue(Function<ObservedMember, Optional<T>> fact) {
+        var theirs = models.stream()
+                .flatMap(model -> fact.apply(model).stream())
+                .distinct()
+                .toList();
+        return fact.apply(member)
+                .filter(own -> theirs.size() == 1 && !theirs.contains(own))
+                .map(_ -> theirs.getFirst());
+    }
+
+    /// Of a member that answers, the running version counts.
+    private static Optional<String> findVersion(ObservedMember member) {
+        return member.status()
+                .map(EndpointView.Status::version)
+                .or(() -> member.seen().facts(member.host()).flatMap(HostView.Facts::etcdVersion))
+                .map(Version::toString);
+    }
+
+    private static Optional<String> findImage(ObservedMember member) {
+        return member.unit()
+                .flatMap(HostView.UnitFacts::container)
+                .map(Container::image)
+                .map(Formats::printable);
+    }
+
+    private static Optional<String> findUser(ObservedMember member) {
+        return member.unit().map(unit -> unit.user().isEmpty() ? "root" : Formats.printable(unit.user()));
+    }
+
+    private static Optional<String> findIssuer(ObservedMember member, Role role) {
+        return MemberCertificate.findChain(member, role).map(chain -> Formats.printable(chain.issuer()));
+    }
+
+    private static Optional<String> findProgramSize(ObservedMember member) {
+        return member.unit()
+                .filter(unit -> unit.container().isEmpty())
+                .flatMap(EtcdCommand::of)
+                .flatMap(command ->
+                        member.inspection().flatMap(exam -> exam.timeline().of(command.program())))
+                .map(file -> Formats.thousands(file.bytes()) + " bytes");
+    }
+
+    private static ComparableSettings readSettings(ObservedMember member) {
+        return ComparableSettings.of(
+                member.unit().orElseThrow(), member.seen().facts(member.host()).orElseThrow(), member.host());
+    }
+}

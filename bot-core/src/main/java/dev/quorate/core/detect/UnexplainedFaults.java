@@ -1,0 +1,198 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.FatalLine;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.host.LoggedFaultCheck;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
+/// destroy data and cure nothing.
+record UnexplainedFaults(ClusterState seen, List<Finding> found) {
+    static final Code DOWN = new Code(
+            "down-cause-unknown",
+            Layer.UNKNOWN,
+            Severity.WARNING,
+            "A member is down.",
+            "Quorate does not know.",
+            "Read the line that it quotes, and check what it names as changed or different.");
+    static final Code UNCLEAR = new Code(
+            "endpoints-disagree",
+            Layer.UNKNOWN,
+            Severity.CRITICAL,
+            "The endpoints report different members, or let nobody look.",
+            "Quorate does not know.",
+            "Check the endpoints in the configuration.");
+
+    private static final int LAST_ERRORS = 2;
+
+    List<Finding> detect() {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
+                clear.members().stream()
+                        .flatMap(member -> clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
+                                        && found.stream().noneMatch(finding -> explains(finding, member))
+                                ? Stream.of(downFinding(new Address(member.where()), member.endpoint(), why))
+                                : Stream.empty())
+                        .toList();
+            case ClusterHealth.NoQuorum _ ->
+                isExplained(finding -> finding.subject() instanceof Subject.Bot)
+                        ? List.of()
+                        : ObservedMember.all(seen).stream()
+                                .flatMap(member -> member.silence().stream())
+                                .filter(silent -> !isExplained(finding ->
+                                        finding.isOn(silent.endpoint().address())))
+                                .map(silent -> downFinding(
+                                        silent.endpoint().address(),
+                                        silent.endpoint().brief(),
+                                        silent.why()))
+                                .toList();
+            case ClusterHealth.Blind(var reasons) ->
+                isExplained(finding -> finding.layer() == Layer.BOT || finding.layer() == Layer.CLUSTER)
+                        ? List.of()
+                        : List.of(disagreementFinding(reasons));
+        };
+    }
+
+    private boolean isExplained(Predicate<Finding> about) {
+        return found.stream().filter(Finding::matters).anyMatch(about);
+    }
+
+    private static boolean explains(Finding finding, Member member) {
+        return finding.matters() && finding.subject() instanceof Subject.Host(var host) && member.isAt(host);
+    }
+
+    private Finding downFinding(Address host, String name, String why) {
+        var isApart = seen.health() instanceof ClusterHealth.Clear clear
+                && seen.answered().stream()
+                        .anyMatch(view -> view.endpoint().brief().equals(name) && !clear.isFollowedBy(view.status()));
+        var finding = DOWN.on(
+                        host,
+                        name
+                                + (isApart
+                                        ? " answers, but does not follow the leader. Either an election is going on,"
+                                                + " or it is cut off."
+                                        : " is down, and I do not know why."))
+                .shownBy(Clue.read(seen.at(), why));
+        if (seen.unit(host).isEmpty()) {
+            return finding.meaning(explainWithoutLogin(host))
+                    .curedBy(new Cure.ByHand(
+                            "Read etcd's log on " + host + ". Under systemd, it is in the journal:",
+                            "journalctl -u 'etcd*' -n 100"));
+        }
+        var unit = seen.unit(host).orElseThrow();
+        var member = ObservedMember.at(host, seen);
+        var stuck = member.flatMap(UnexplainedFaults::detectStuckFollower);
+        if (stuck.isPresent()) {
+            return DOWN.on(host, name + " hears the leader, but takes no writes from it.")
+                    .shownBy(stuck.get())
+                    .meaning("If the others came back with older disks, only " + host
+                            + " has the later writes. Do not replace it. I can compare its data only while"
+                            + " etcd is stopped.")
+                    .curedBy(List.of(
+                            new Cure.ByHand(
+                                    "On " + host + ", stop etcd. The others keep their quorum.", unit.stopCommand()),
+                            new Cure.Command("Then let me compare the data.", BotCommand.DIAGNOSE)));
+        }
+        var compared = member.map(one -> new SetupChanges(one).addTo(finding.shownBy(quoteLastErrors(one))))
+                .orElse(finding);
+        return compared.meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
+                        + "). Do not replace the member without a cause: a new member may fail in the same way.")
+                .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
+    }
+
+    /// A follower ignores a leader that lacks what the follower has committed, and logs nothing about it. It has
+    /// applied all that it has, so it is not merely slow.
+    private static Optional<Clue> detectStuckFollower(ObservedMember member) {
+        if (!(member.health() instanceof ClusterHealth.Clear clear)
+                || !clear.quorum().holds()
+                || member.isServing()) {
+            return Optional.empty();
+        }
+        return member.status()
+                .filter(own -> own.leader().equals(clear.leader()) && own.appliedIndex() == own.raftIndex())
+                .filter(own -> own.term() < clear.term()
+                        || Copy.of(own, member.seen().lineage()).isAheadOf(Copy.of(clear, member.seen())))
+                .map(own -> Clue.read(
+                        member.seen().at(),
+                        "It stands at " + Copy.of(own, member.seen().lineage()).words() + ", term " + own.term()
+                                + ". The others have revision " + clear.revision() + ", term " + clear.term() + "."));
+    }
+
+    /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.
+    private List<Clue> quoteLastErrors(ObservedMember member) {
+        var check = ObservedHost.at(member.host(), seen).map(LoggedFaultCheck::new);
+        var log = seen.exam().log(member.host()).stream()
+                .filter(line -> check.filter(now -> now.checkLine(line) == LoggedFaultCheck.State.MENDED)
+                        .isEmpty())
+                .toList();
+        var ready = new StartLog(log)
+                .find(StartLog.READY)
+                .map(found -> found.line().at())
+                .orElse(Instant.MIN);
+        var fatal = FatalLine.in(log.stream()
+                .filter(line -> !line.at().isBefore(ready)
+                        || line.at().isAfter(member.hostTime().minus(ObservedMember.LATELY)))
+                .toList());
+        if (fatal.isPresent()) {
+            return List.of(Clue.logged(fatal.get()));
+        }
+        var errors = log.stream().filter(LogLine::isTrouble).toList();
+        // One error that repeats many times a second must not hide the other.
+        var known = new HashSet<String>();
+        return (errors.isEmpty() ? log : errors)
+                .reversed().stream()
+                        .filter(line -> known.add(line.gist()))
+                        .limit(LAST_ERRORS)
+                        .map(Clue::logged)
+                        .toList()
+                        .reversed();
+    }
+
+    /// What the kind of silence says by itself.
+    private String explainWithoutLogin(Address host) {
+        var silence = seen.endpoints().stream()
+                .flatMap(view -> view instanceof EndpointView.Silent silent
+                                && view.endpoint().address().equals(host)
+                        ? Stream.of(silent.kind())
+                        : Stream.empty())
+                .findFirst();
+        return "I cannot look at etcd on its host."
+                + silence.map(kind -> switch (kind) {
+                            case REFUSED -> " The host is up, and nothing listens on etcd's port.";
+                            case TIMEOUT ->
+                                " Either the host is down, or a firewall drops my packets. A login on " + host
+                                        + " tells which.";
+                            case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
+                        })
+                        .orElse("");
+    }
+
+    private Finding disagreementFinding(List<String> reasons) {
+        return UNCLEAR.inCluster("I cannot judge the cluster. " + String.join(" ", reasons))
+                .curedBy(new Cure.ByHand(
+                        "Check that all endpoints in my configuration belong to this cluster, and that my"
+                                + " login works at each."));
+    }
+}

@@ -1,0 +1,226 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The bot does not get through to members that may be well.
+public final class BotNetworkDetector implements Detector {
+    static final Code SCHEME = new Code(
+            "bot-wrong-scheme",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "A member closes each connection of the bot.",
+            "The endpoint says http where the member speaks https, or the reverse.",
+            "Correct `endpoints` in the bot's configuration.");
+    static final Code NAME = new Code(
+            "bot-cannot-resolve",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "The name of an endpoint does not resolve.",
+            "The bot's DNS fails, or the name is wrong or gone.",
+            "Repair the name, or configure the address.");
+    static final Code NOTHING = new Code(
+            "bot-reaches-nothing",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "No endpoint and no host answers.",
+            "The bot's own network is down, or all hosts are.",
+            "Ask etcd from another machine, before anything is changed.");
+    static final Code CLIENT_PORT = new Code(
+            "bot-blocked-from-client-port",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "A member seems down, while its host or its peers show that it runs.",
+            "A firewall closes the client port to the bot, or etcd listens elsewhere.",
+            "Open the way, or correct the endpoint. Stop nothing.");
+
+    private static final String OWN_FAULT = "I cannot see what is behind it. The cluster may be well.";
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SCHEME, NAME, NOTHING, CLIENT_PORT);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var silent = ObservedMember.all(seen).stream()
+                .filter(member -> !member.isAnswering())
+                .toList();
+        if (silent.isEmpty()) {
+            return List.of();
+        }
+        // While the quorum is seen, a member that the bot cannot see is a case of its own, and no emergency.
+        return seen.health() instanceof ClusterHealth.Clear
+                ? silent.stream()
+                        .flatMap(member -> explainSilence(seen, List.of(member)))
+                        .map(found -> found.as(Severity.WARNING))
+                        .toList()
+                : explainSilence(seen, silent).toList();
+    }
+
+    private static Stream<Finding> explainSilence(ClusterState seen, List<ObservedMember> silent) {
+        return Stream.of(
+                        detectWrongScheme(silent),
+                        detectDnsFailure(silent),
+                        detectTotalSilence(seen, silent),
+                        detectBlockedPort(silent))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<Finding> detectWrongScheme(List<ObservedMember> silent) {
+        var wrong = silent.stream()
+                .filter(member -> isTls(member)
+                        ? member.vitals().clientPort() instanceof Contact.Plain
+                        : member.vitals().clientPort() instanceof Contact.Tls)
+                .toList();
+        if (wrong.isEmpty()) {
+            return Optional.empty();
+        }
+        var right = isTls(wrong.getFirst()) ? "http" : "https";
+        var urls = wrong.stream().map(member -> member.view().endpoint()).toList();
+        return Optional.of(SCHEME.at(
+                        chooseSubject(wrong),
+                        "My configuration has " + Amounts.list(urls) + ", but etcd speaks " + right + " there.")
+                .meaning(OWN_FAULT)
+                .curedBy(new Cure.ByHand("Write " + right + ":// in my endpoints, "
+                        + (right.equals("https") ? "add tls with etcd's CA" : "take tls out") + ", and restart me."
+                        + (right.equals("http")
+                                ? " If etcd should speak TLS, correct its --listen-client-urls instead."
+                                : ""))));
+    }
+
+    private static Optional<Finding> detectDnsFailure(List<ObservedMember> silent) {
+        var lost = silent.stream()
+                .filter(member -> member.vitals().clientPort() instanceof Contact.Unresolved)
+                .toList();
+        var names = lost.stream()
+                .flatMap(member -> member.vitals().clientPort() instanceof Contact.Unresolved(var name)
+                        ? Stream.of(name)
+                        : Stream.empty())
+                .toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        var others = lost.getFirst().others().stream().anyMatch(ObservedMember::isAnswering);
+        return Optional.of(NAME.at(chooseSubject(lost), "I cannot resolve " + Amounts.list(names) + ".")
+                .meaning(others ? "Either the name is wrong, or it was deleted with its host." : OWN_FAULT)
+                .curedBy(new Cure.ByHand(
+                        "Try it on my machine. Then repair the DNS entry or /etc/resolv.conf, or put the address into"
+                                + " my endpoints.",
+                        "getent hosts " + names.getFirst())));
+    }
+
+    private static Optional<Finding> detectTotalSilence(ClusterState seen, List<ObservedMember> silent) {
+        var noEndpoint = silent.size() == seen.endpoints().size()
+                && silent.stream()
+                        .allMatch(member -> member.vitals().clientPort() instanceof Contact.Unreachable
+                                || (member.isSilent(EndpointView.Silence.TIMEOUT)
+                                        && member.vitals().clientPort() instanceof Contact.Untried));
+        var away = Set.of(HostView.Obstacle.UNREACHABLE, HostView.Obstacle.TIMEOUT, HostView.Obstacle.NOT_CONFIGURED);
+        var noHost = seen.hosts().stream()
+                .allMatch(host -> host instanceof HostView.Unreached unreached && away.contains(unreached.obstacle()));
+        if (!noEndpoint || !noHost) {
+            return Optional.empty();
+        }
+        return Optional.of(NOTHING.at(new Subject.Bot(), "Nothing of this cluster answers me, not even with a refusal.")
+                .shownBy(
+                        silent.stream().map(BotNetworkDetector::describeSilence).toList())
+                .meaning("Either my own network is cut off, or all members are down or stalled. If clients still work,"
+                        + " it is my network.")
+                .curedBy(new Cure.ByHand(
+                        "Stop nothing yet. Ask from a client's machine: any answer, also a TLS error, means that the"
+                                + " fault is between me and the cluster.",
+                        "curl -m 5 " + silent.getFirst().view().endpoint() + "/version")));
+    }
+
+    private static Optional<Finding> detectBlockedPort(List<ObservedMember> silent) {
+        var blocked = silent.stream()
+                .filter(member -> findSignOfLife(member).isPresent())
+                .toList();
+        if (blocked.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = blocked.getFirst();
+        var port = first.view().endpoint().port();
+        return Optional.of(CLIENT_PORT
+                .at(
+                        chooseSubject(blocked),
+                        "etcd runs on "
+                                + ObservedMember.listHosts(blocked)
+                                + ", but I cannot connect to its client port " + port + ".")
+                .shownBy(describeSilence(first), findSignOfLife(first).orElseThrow())
+                .meaning("Either a firewall is in my way, or etcd listens at another address. Other clients may be"
+                        + " shut out too. A restart or a replacement would not help.")
+                .curedBy(new Cure.ByHand(
+                        "On " + first.host() + ", see where etcd listens and what the firewall says. Then open the"
+                                + " port to my machine, or correct " + first.locateSetting("listen-client-urls") + ".",
+                        "ss -ltnp | grep etcd",
+                        "{ nft list ruleset; iptables-save; } 2>/dev/null | grep -w " + port)));
+    }
+
+    /// A refusal alone proves no firewall: etcd may be between two starts.
+    private static Optional<Clue> findSignOfLife(ObservedMember member) {
+        var port = member.vitals().clientPort();
+        var seen = member.seen();
+        if (!(port instanceof Contact.Unreachable || port instanceof Contact.Refused)) {
+            return Optional.empty();
+        }
+        if (Copies.growing(seen).contains(member.host())) {
+            return Optional.of(Clue.read(seen.at(), member.host() + " commits entries, so it has a quorum."));
+        }
+        var runs = member.hasUnit(unit -> unit.running() && unit.activeState().equals("active"));
+        // A member that is stopping closes its client port first. A frozen one drops calls once its queue is full.
+        var frozen = member.process()
+                .filter(process -> process.state() != HostExam.EtcdProcess.State.RUNNING)
+                .isPresent();
+        if (frozen || (member.unit().isPresent() && !runs)) {
+            return Optional.empty();
+        }
+        if (port instanceof Contact.Unreachable) {
+            return Optional.of(Clue.read(seen.at(), "SSH to " + member.host() + " works, and shows etcd running."))
+                    .filter(_ -> runs);
+        }
+        return member.others().stream()
+                .filter(other -> member.id()
+                                .flatMap(id ->
+                                        other.vitals().latest().flatMap(sample -> sample.of(Metric.ACTIVE_PEERS, id)))
+                                .orElse(0L)
+                        > 0)
+                .findFirst()
+                .map(other -> other.sampleEvidence(other.host() + " is in contact with " + member.host() + "."));
+    }
+
+    /// The finding belongs to a member if only that one is hidden.
+    private static Subject chooseSubject(List<ObservedMember> hidden) {
+        return hidden.size() == 1 ? new Subject.Host(hidden.getFirst().host()) : new Subject.Bot();
+    }
+
+    private static Clue describeSilence(ObservedMember member) {
+        var why = member.view() instanceof EndpointView.Silent silent ? silent.why() : "";
+        return Clue.read(member.view().evidence().at(), member.view().endpoint() + ": " + why + ".");
+    }
+
+    private static boolean isTls(ObservedMember member) {
+        return member.view().endpoint().scheme().equals("https");
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// The newest snapshot would not restore. Only a note, because the cluster serves and the room has been told.
+public final class DamagedSnapshotDetector implements Detector {
+    static final Code DAMAGED = new Code(
+            "snapshot-damaged",
+            Layer.BOT,
+            Severity.NOTE,
+            "The bot's newest snapshot failed its restore test.",
+            "The bot's disk, or the data of the member that sent it, is damaged.",
+            "Check that disk, then `save snapshot`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DAMAGED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.catalog().all().stream()
+                .limit(1)
+                // The catalog has the copy in place of a file that has rotted.
+                .map(newest -> seen.snapshots().stream()
+                        .filter(file -> file.fileName().equals(newest.fileName()))
+                        .findFirst()
+                        .orElse(newest))
+                .filter(newest -> newest.is(Proof.Kind.DAMAGED))
+                .map(newest -> toFinding(newest, seen))
+                .toList();
+    }
+
+    private static Finding toFinding(Snapshot damaged, ClusterState seen) {
+        var restoreTest = damaged.proof().orElseThrow();
+        return DAMAGED.inCluster("My newest snapshot is damaged.")
+                .shownBy(Clue.read(restoreTest.at(), damaged.fileName() + ": " + restoreTest.detail()))
+                .meaning(seen.catalog()
+                        .latest()
+                        .map(usable -> "The newest usable one is " + usable.describeAge(seen.at()) + ".")
+                        .orElse("I have no usable one."))
+                .curedBy(
+                        seen.health() instanceof ClusterHealth.Clear
+                                ? new Cure.Command("Check my disk, then:", BotCommand.SAVE_SNAPSHOT)
+                                : new Cure.ByHand("Check my disk."));
+    }
+}

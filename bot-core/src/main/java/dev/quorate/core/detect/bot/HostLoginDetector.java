@@ -1,0 +1,45 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Stream;
+/// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
+
+public final class HostLoginDetector implements Detector {
+    static final Code UNCHECKED = new Code(
+            "host-not-checked",
+            Layer.BOT,
+            Severity.NOTE,
+            "A member is up, and Quorate says nothing of its host.",
+            "Its SSH login or sudo does not work there.",
+            "Repair the login. `quorate check` tries it.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(UNCHECKED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host instanceof HostView.Unreached gone
+                                && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
+                                && gone.obstacle() != HostView.Obstacle.JUMP_HOST
+                                && AbsentHostCures.isAnswering(gone.address(), seen)
+                        ? Stream.of(UNCHECKED
+                                .on(
+                                        gone.address(),
+                                        "I could not check the host " + gone.address() + ": " + gone.why() + ".")
+                                .curedBy(new Cure.ByHand(gone.instead())))
+                        : Stream.empty())
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+
+/// A run of the bot's own has stopped half way, or is still at work.
+public final class OpenRunDetector implements Detector {
+    public static final Code HALTED = new Code(
+            "own-run-halted",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Members are stopped or masked, and nobody knows why.",
+            "One of Quorate's own plans stopped half way.",
+            "`resume` or `retry` finishes the plan, `abort` undoes it.");
+    public static final Code RUNNING = new Code(
+            "own-run",
+            Layer.BOT,
+            Severity.WARNING,
+            "A member is down or a learner while a plan runs.",
+            "The plan stops and starts members.",
+            "Wait for it.");
+
+    static final Code LEFT = new Code(
+            "left-masked",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "A member stays down after a plan was aborted.",
+            "The plan has left its unit masked.",
+            "`start member X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(HALTED, RUNNING, LEFT);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.exam()
+                .underWay()
+                .map(run -> toFinding(run).stream())
+                .orElseGet(() -> ObservedHost.all(seen)
+                        .filter(host -> host.isMember() && host.isHeldByPlan())
+                        .map(OpenRunDetector::leftMaskedFinding))
+                .toList();
+    }
+
+    private static Finding leftMaskedFinding(ObservedHost host) {
+        return LEFT.on(host.address(), "A plan of mine has stopped and masked etcd on " + host.address() + ".")
+                .meaning("`status` shows whether that plan is still open.")
+                .curedBy(new Cure.Command(
+                        "If it is over, lift the mask. I compare the data before any start:",
+                        BotCommand.start(host.address())));
+    }
+
+    private static Optional<Finding> toFinding(OpenRun run) {
+        var plan = "My plan " + run.plan() + ", \"" + run.title() + "\",";
+        return switch (run.state()) {
+            case WAITING -> Optional.empty();
+            case RUNNING ->
+                Optional.of(RUNNING.at(new Subject.Bot(), plan + " is running " + run.where() + ".")
+                        .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
+            case STOPPED -> Optional.of(haltedFinding(run, plan + " was stopped"));
+            case HALTED, HALTED_AGAIN, STUCK -> Optional.of(haltedFinding(run, plan + " has halted"));
+        };
+    }
+
+    /// Its cures depend on the other findings, so `HaltedRunCures` adds them.
+    private static Finding haltedFinding(OpenRun run, String what) {
+        var hosts = run.hosts().stream().map(Address::value).sorted().toList();
+        return HALTED.at(new Subject.Bot(), what + " at " + run.where() + ".")
+                .as(hosts.isEmpty() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(run.failure().isEmpty() ? List.of() : List.of(new Clue(run.since(), run.failure(), true)))
+                .shownBy(Clue.read(
+                        run.since(),
+                        hosts.isEmpty() ? "it has changed no host" : "it has changed " + String.join(", ", hosts)))
+                .meaning(("No other plan can run until it ends. " + run.abort()).strip());
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The bot's own machine is short of CPU. That says nothing about the members.
+public final class SlowBotDetector implements Detector {
+    public static final String CURE = "Raise my CPU limit, or stop other work on my machine.";
+
+    static final Code TOO_SLOW = new Code(
+            "bot-too-slow",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate cannot tell whether a member is up.",
+            "The bot gets so little CPU that it misses even its longer deadlines.",
+            "Give the bot more CPU. Stop nothing in the cluster.");
+    static final Code SLOW = new Code(
+            "bot-slow",
+            Layer.BOT,
+            Severity.NOTE,
+            "Quorate answers late.",
+            "The bot has a tight CPU limit, or its machine is overloaded.",
+            "Give the bot more CPU.");
+
+    /// A person would not notice less.
+    private static final Duration WORTH_A_NOTE = Duration.ofSeconds(5);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(TOO_SLOW, SLOW);
+    }
+
+    /// Returns the note for a bot that has lost this much of the last minute, if that is worth one.
+    public static Optional<Finding> noteLostTime(Duration lost) {
+        return lost.compareTo(WORTH_A_NOTE) < 0
+                ? Optional.empty()
+                : Optional.of(SLOW.at(
+                                new Subject.Bot(),
+                                "My own machine is short of CPU and held me up for " + Amounts.duration(lost)
+                                        + " of the last minute, so I wait longer for answers.")
+                        .curedBy(new Cure.ByHand(CURE)));
+    }
+
+    /// Whether it is that note. An answer tells it last.
+    public static boolean isSlownessNote(Finding finding) {
+        return finding.code().equals(SLOW);
+    }
+
+    /// Whether the bot was too slow for an endpoint or a host of this observation.
+    public static boolean missedAnyAnswer(ClusterState seen) {
+        return ObservedMember.all(seen).stream().anyMatch(SlowBotDetector::isUnknown)
+                || seen.hosts().stream()
+                        .anyMatch(host -> host instanceof HostView.Unreached gone
+                                && gone.obstacle() == HostView.Obstacle.BOT_LATE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var silent = ObservedMember.all(seen).stream()
+                .filter(member -> !member.isAnswering())
+                .toList();
+        var unknown = silent.stream().filter(SlowBotDetector::isUnknown).toList();
+        if (unknown.isEmpty()) {
+            return noteLostTime(seen.exam().lostLately()).stream().toList();
+        }
+        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        // A finding about the bot would also excuse the members that are really down.
+        if (!hasQuorum && unknown.size() == silent.size()) {
+            return List.of(toFinding(new Subject.Bot(), unknown));
+        }
+        return unknown.stream()
+                .map(member -> toFinding(new Subject.Host(member.host()), List.of(member)))
+                .map(found -> hasQuorum ? found.as(Severity.WARNING) : found)
+                .toList();
+    }
+
+    /// If its host shows that etcd does not run, the member is down however slow the bot is.
+    private static boolean isUnknown(ObservedMember member) {
+        return member.isSilent(EndpointView.Silence.BOT_LATE) && !member.hasUnit(unit -> !unit.running());
+    }
+
+    private static Finding toFinding(Subject subject, List<ObservedMember> unknown) {
+        var hosts = ObservedMember.listHosts(unknown);
+        return TOO_SLOW.at(subject, "My own machine is too slow for me to tell whether etcd is up on " + hosts + ".")
+                .shownBy(unknown.stream()
+                        .limit(1)
+                        .flatMap(member -> member.silence().stream())
+                        .map(silent -> Clue.read(silent.evidence().at(), silent.why() + "."))
+                        .toList())
+                .meaning("This is my own trouble. etcd may be well there, so stop and replace nothing.")
+                .curedBy(new Cure.ByHand(CURE));
+    }
+}

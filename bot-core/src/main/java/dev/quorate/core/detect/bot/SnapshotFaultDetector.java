@@ -1,0 +1,141 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.SnapshotCatalog;
+import dev.quorate.core.cluster.SnapshotLogin;
+import dev.quorate.core.cluster.SnapshotScheduleState;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The cluster serves, and its snapshots might not bring it back.
+public final class SnapshotFaultDetector implements Detector {
+    static final Code LATE = new Code(
+            "snapshot-late",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A scheduled snapshot was missed.",
+            "The bot's disk is full, or no member could send one.",
+            "Remove the cause that the finding names. The bot keeps trying.");
+    static final Code COPY = new Code(
+            "snapshot-not-copied",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "New snapshots are only on the bot's disk.",
+            "The off-site place hangs, is full, or refuses the bot.",
+            "`quorate check` on the bot's machine.");
+    static final Code TEST = new Code(
+            "snapshot-not-tested",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "Snapshots get no restore test.",
+            "The test does not finish, often for lack of memory or disk space.",
+            "Check memory and disk space on the bot's machine.");
+    static final Code FOLDER = new Code(
+            "snapshot-folder-unusable",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "The bot cannot test or delete its snapshots.",
+            "Their folder is read-only, full, or has another owner.",
+            "Repair the folder.");
+    static final Code FOREIGN = new Code(
+            "snapshot-of-another-cluster",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "The newest snapshot has an unknown cluster id.",
+            "The cluster was founded anew, or two clusters share a place for snapshots.",
+            "Check `endpoints`, `cluster-id` and where the snapshots are kept.");
+    static final Code LOGIN = new Code(
+            "snapshot-login-fails",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A restore from `latest` would lock the bot out.",
+            "The bot's user or password has changed since that snapshot.",
+            "`save snapshot`, and keep the old password for the older ones.");
+
+    public static final List<Code> CODES = List.of(LATE, COPY, TEST, FOLDER, FOREIGN, LOGIN);
+
+    @Override
+    public List<Code> codes() {
+        return CODES;
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear)) {
+            return List.of();
+        }
+        var catalog = seen.catalog();
+        var found = new ArrayList<Finding>();
+        new TreeMap<>(seen.schedule().faults())
+                .forEach((fault, why) -> found.add(toFinding(fault, why, seen, catalog)));
+        catalog.undamaged()
+                .findFirst()
+                .filter(catalog::isOfAnotherCluster)
+                .map(newest -> otherClusterFinding(newest, seen))
+                .ifPresent(found::add);
+        catalog.latest().flatMap(SnapshotFaultDetector::detectLockout).ifPresent(found::add);
+        return found;
+    }
+
+    private static Finding toFinding(
+            SnapshotScheduleState.Fault fault, String why, ClusterState seen, SnapshotCatalog catalog) {
+        return switch (fault) {
+            case LATE ->
+                LATE.inCluster("A scheduled snapshot of " + seen.name() + " was missed: " + why + ".")
+                        .meaning(describeAge("usable snapshot", catalog.latest(), seen))
+                        .curedBy(new Cure.ByHand("Remove that cause. I keep trying to take the snapshot."));
+            case COPY ->
+                COPY.inCluster("I cannot copy snapshots of " + seen.name() + " to " + why + ".")
+                        .meaning("New ones are only on my own disk. I keep trying.")
+                        .curedBy(new Cure.ByHand("On my machine, run:", "quorate check"));
+            case RESTORE_TEST ->
+                TEST.inCluster("Snapshots of " + seen.name() + " get no restore test: " + why + ".")
+                        .meaning(describeAge("snapshot that passed one", catalog.lastRestored(), seen))
+                        .curedBy(new Cure.ByHand("Check the memory and the disk space on my machine."));
+            case FOLDER ->
+                FOLDER.inCluster("I cannot test or delete snapshots of " + seen.name() + ": " + why + ".")
+                        .meaning("Old snapshots may fill my disk.")
+                        .curedBy(new Cure.ByHand("Check the owner and the free space of snapshots/" + seen.name()
+                                + " in my store's folder."));
+        };
+    }
+
+    private static String describeAge(String what, Optional<Snapshot> newest, ClusterState seen) {
+        return newest.map(one -> "The newest " + what + " is " + one.describeAge(seen.at()) + ".")
+                .orElse("I have no " + what + ".");
+    }
+
+    private static Finding otherClusterFinding(Snapshot newest, ClusterState seen) {
+        return FOREIGN.inCluster("The newest snapshot of " + seen.name() + " has another cluster id.")
+                .shownBy(Clue.read(
+                        seen.at(),
+                        newest.fileName() + " is of cluster "
+                                + newest.provenance().cluster().orElseThrow() + ", not of "
+                                + seen.lineage().words()))
+                .meaning("It may hold another cluster's data.")
+                .curedBy(new Cure.ByHand(
+                        "Check endpoints and cluster-id in my configuration, and that no other cluster keeps"
+                                + " its snapshots in the same place."));
+    }
+
+    private static Optional<Finding> detectLockout(Snapshot latest) {
+        return latest.login() instanceof SnapshotLogin.Fails fails
+                ? Optional.of(LOGIN.inCluster(
+                                "A restore from the latest snapshot would lock me out: " + fails.describeCause() + ".")
+                        .meaning("Keep root's old password for as long as you keep " + latest.fileName() + ".")
+                        .curedBy(new Cure.Command("Take a snapshot with the present users:", BotCommand.SAVE_SNAPSHOT)))
+                : Optional.empty();
+    }
+}

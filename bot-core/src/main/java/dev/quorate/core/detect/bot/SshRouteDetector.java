@@ -1,0 +1,113 @@
+package dev.quorate.core.detect.bot;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+
+/// The bot's way through SSH is closed. That says nothing about the members behind it.
+public final class SshRouteDetector implements Detector {
+    static final Code JUMP_HOST = new Code(
+            "bot-jump-host",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate reaches no host behind a jump host.",
+            "The jump host is down, or refuses the bot's login or its forwarding.",
+            "Repair the jump host. Stop nothing in the cluster.");
+
+    static final Code TUNNEL = new Code(
+            "bot-tunnel-closed",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate cannot reach etcd's API through SSH.",
+            "sshd is down, refuses the bot's login, or forbids forwarding.",
+            "Repair the login, or allow the forwarding. Stop nothing in the cluster.");
+
+    /// One host that the bot cannot get to.
+    private record CutOffHost(Address host, Code code, String why, String instead) {}
+
+    @Override
+    public List<Code> codes() {
+        return List.of(JUMP_HOST, TUNNEL);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        var groups = new LinkedHashMap<Subject, List<CutOffHost>>();
+        findCutOffHosts(seen)
+                .forEach(one -> groups.computeIfAbsent(
+                                // Beside a quorum, the finding is why this one member counts as down.
+                                hasQuorum && isSilent(one.host(), seen)
+                                        ? new Subject.Host(one.host())
+                                        : new Subject.Bot(),
+                                _ -> new ArrayList<>())
+                        .add(one));
+        return groups.entrySet().stream()
+                .map(group -> toFinding(group.getKey(), group.getValue(), seen))
+                .map(found -> hasQuorum ? found.as(Severity.WARNING) : found)
+                .toList();
+    }
+
+    private static List<CutOffHost> findCutOffHosts(ClusterState seen) {
+        var hidden = new TreeMap<Address, CutOffHost>();
+        for (var view : seen.endpoints()) {
+            if (view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TUNNEL) {
+                var host = view.endpoint().address();
+                var instead = seen.host(host).orElse(null) instanceof HostView.Unreached gone
+                        ? gone.instead()
+                        : "Allow it in sshd_config (AllowTcpForwarding, PermitOpen), and for my key in authorized_keys"
+                                + " (port-forwarding, permitopen). If it is allowed, read sshd's log.";
+                hidden.put(host, new CutOffHost(host, TUNNEL, silent.why(), instead));
+            }
+        }
+        for (var view : seen.hosts()) {
+            if (view instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.JUMP_HOST) {
+                hidden.put(gone.address(), new CutOffHost(gone.address(), JUMP_HOST, gone.why(), gone.instead()));
+            }
+        }
+        return List.copyOf(hidden.values());
+    }
+
+    private static boolean isSilent(Address host, ClusterState seen) {
+        return seen.endpoints().stream()
+                .anyMatch(view -> view instanceof EndpointView.Silent
+                        && view.endpoint().address().equals(host));
+    }
+
+    private static Finding toFinding(Subject subject, List<CutOffHost> hidden, ClusterState seen) {
+        var first = hidden.getFirst();
+        var hosts = Amounts.list(hidden.stream().map(CutOffHost::host).toList());
+        var isJump = first.code().equals(JUMP_HOST);
+        var summary = isJump
+                ? "My way to " + hosts + " ends at a jump host."
+                : "My SSH tunnel to etcd on " + hosts + " is closed.";
+        var meaning = hidden.stream().anyMatch(one -> isSilent(one.host(), seen))
+                ? "This is my own trouble. etcd may be well there, so stop and replace nothing."
+                : "etcd is not affected, but I cannot check or repair these hosts.";
+        return first.code()
+                .at(subject, summary)
+                .shownBy(hidden.stream()
+                        .map(CutOffHost::why)
+                        .distinct()
+                        .map(why -> Clue.read(seen.at(), why + "."))
+                        .toList())
+                .meaning(meaning)
+                .curedBy(new Cure.ByHand(first.instead()
+                        + (isJump ? " To use another jump host, change `ssh.jump` and reload me." : "")));
+    }
+}

@@ -1,0 +1,229 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The bot's own certificate, key and CA file.
+public final class BotCertificateDetector implements Detector {
+    private static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
+    private static final String RENEW = "Put a new client certificate into that file. The bot needs no restart.";
+
+    static final Code UNUSABLE = new Code(
+            "bot-certificate-unusable",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "One of the bot's TLS files cannot be read, or its key belongs to another certificate.",
+            "Put the right file there.");
+    static final Code EXPIRED = new Code(
+            "bot-certificate-expired",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's client certificate has expired.",
+            RENEW);
+    static final Code EARLY = new Code(
+            "bot-certificate-not-yet-valid",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's client certificate is not valid yet.",
+            "Correct the clock that is wrong.");
+    static final Code REFUSED = new Code(
+            "bot-certificate-refused",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot has no client certificate, one from another authority, or one that is not for clients.",
+            RENEW);
+    static final Code AUTHORITY = new Code(
+            "bot-ca-does-not-fit",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's CA file has not signed the members' certificates.",
+            "Give the bot the cluster's CA file, if the cluster's authority was really changed.");
+
+    private static final Subject BOT = new Subject.Bot();
+    private static final String OWN_FAULT = "This is my own trouble. It says nothing about the cluster.";
+
+    @Override
+    public List<Code> codes() {
+        return List.of(UNUSABLE, EXPIRED, EARLY, REFUSED, AUTHORITY);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var members = ObservedMember.all(seen).stream()
+                .filter(member -> member.view().endpoint().scheme().equals("https"))
+                .toList();
+        var own = findCredentials(seen);
+        // If a member takes the bot as it is, the fault is with the other members.
+        if (members.isEmpty() || members.stream().anyMatch(ObservedMember::isAnswering)) {
+            return List.of();
+        }
+        var handshakes =
+                members.stream().flatMap(member -> member.handshake().stream()).toList();
+        var identity = detectUnusableFile(own)
+                .or(() -> detectBadDates(own, seen))
+                .or(() -> detectRefusal(own, handshakes, seen));
+        return Stream.concat(identity.stream(), detectWrongCa(own, handshakes, members).stream())
+                .map(finding -> finding.meaning(OWN_FAULT))
+                .toList();
+    }
+
+    static Credentials findCredentials(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .map(member -> member.vitals().credentials())
+                .filter(found -> !found.equals(Credentials.NONE))
+                .findFirst()
+                .orElse(Credentials.NONE);
+    }
+
+    private static Optional<Finding> detectUnusableFile(Credentials own) {
+        var unread = Stream.concat(
+                        own.authority().stream(), own.identity().map(Credentials.Identity::certificate).stream())
+                .filter(file -> file.content().isEmpty())
+                .findFirst()
+                .map(file -> UNUSABLE.at(BOT, "I cannot read a certificate from my file " + file.path() + ".")
+                        .curedBy(adviseFileAccess(file.path())));
+        return unread.or(() -> own.identity().flatMap(identity -> switch (identity.key()) {
+            case FITS -> Optional.empty();
+            case UNUSABLE ->
+                Optional.of(UNUSABLE.at(BOT, "I cannot read a key for my certificate from " + identity.keyPath() + ".")
+                        .curedBy(adviseFileAccess(identity.keyPath())));
+            case OF_ANOTHER_CERTIFICATE ->
+                Optional.of(UNUSABLE.at(
+                                BOT,
+                                "My key " + identity.keyPath() + " does not belong to my certificate "
+                                        + identity.certificate().path() + ".")
+                        .curedBy(new Cure.ByHand("Copy both files of one pair to my machine. I need no restart.")));
+        }));
+    }
+
+    private static Cure adviseFileAccess(String path) {
+        return new Cure.ByHand(
+                "On my machine, see that the file is there, is PEM without a passphrase, and that my user may read it.",
+                "namei -l " + Formats.shellWord(path));
+    }
+
+    private static Optional<Finding> detectBadDates(Credentials own, ClusterState seen) {
+        return own.identity()
+                .flatMap(identity -> identity.certificate().content().flatMap(chain -> {
+                    var name = "My own certificate " + identity.certificate().path();
+                    if (chain.until().isBefore(seen.at())) {
+                        return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
+                                .curedBy(adviseRenewal(identity, seen)));
+                    }
+                    return chain.from().isAfter(seen.at())
+                            ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
+                                    .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
+                                    .curedBy(new Cure.ByHand(
+                                            "Check the clocks of my machine and of the one that signed it. If mine is"
+                                                    + " right, have the certificate signed again.",
+                                            "timedatectl")))
+                            : Optional.empty();
+                }));
+    }
+
+    private static Optional<Finding> detectRefusal(Credentials own, List<Contact.Tls> handshakes, ClusterState seen) {
+        if (handshakes.isEmpty() || !handshakes.stream().allMatch(Contact.Tls::refusesUs)) {
+            return Optional.empty();
+        }
+
+        var wanted = handshakes.getFirst().authorities();
+        var asks = Clue.read(
+                seen.at(),
+                handshakes.getFirst().dialed() + " asks for a client certificate"
+                        + (wanted.isEmpty() ? "." : " from " + Formats.printable(String.join(" or ", wanted)) + "."));
+        if (own.identity().isEmpty()) {
+            return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, and my configuration has none.")
+                    .shownBy(asks)
+                    .curedBy(new Cure.ByHand(
+                            "Add tls.cert and tls.key to this cluster in my configuration, and restart me.")));
+        }
+        var identity = own.identity().get();
+        return identity.certificate()
+                .content()
+                .map(chain -> REFUSED.at(
+                                BOT,
+                                "etcd refuses my own certificate "
+                                        + identity.certificate().path() + ". " + explainRefusal(chain, wanted, own))
+                        .shownBy(asks)
+                        .curedBy(BotCertificateRenewal.advise(identity, seen)));
+    }
+
+    private static String explainRefusal(CertificateChain chain, List<String> wanted, Credentials own) {
+        if (!chain.servesClient()) {
+            return "It lacks the usage clientAuth.";
+        }
+        var named = wanted.isEmpty() || chain.each().stream().anyMatch(link -> wanted.contains(link.issuer()));
+        var namesake = own.authority()
+                .flatMap(Credentials.Pem::content)
+                .filter(ca ->
+                        wanted.contains(ca.subject()) && ca.subject().equals(chain.issuer()) && !chain.isSignedBy(ca))
+                .isPresent();
+        if (!named || namesake) {
+            return "It is from another authority, " + (namesake ? "also named " : "")
+                    + Formats.printable(chain.issuer()) + ".";
+        }
+        return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
+                + " changed. etcd's log gives the reason after \"rejected connection\".";
+    }
+
+    private static Optional<Finding> detectWrongCa(
+            Credentials own, List<Contact.Tls> handshakes, List<ObservedMember> members) {
+        var ca = own.authority().flatMap(Credentials.Pem::content).orElse(null);
+        if (ca == null
+                || handshakes.isEmpty()
+                || handshakes.stream().anyMatch(tls -> tls.shown().isSignedBy(ca))) {
+            return Optional.empty();
+        }
+        var file = own.authority().orElseThrow().path();
+        var first = handshakes.getFirst();
+        var source = members.stream()
+                .flatMap(member -> member
+                        .unit()
+                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE"))
+                        .map(path -> path + " of " + member.host())
+                        .stream())
+                .findFirst()
+                .orElse("the cluster's CA certificate");
+        return Optional.of(AUTHORITY
+                .at(BOT, "My CA file " + file + " has not signed the certificates that the members show.")
+                .shownBy(Clue.read(
+                        members.getFirst().seen().at(),
+                        first.dialed() + " shows one from "
+                                + Formats.printable(first.shown().issuer()) + ". My file holds "
+                                + Formats.printable(ca.subject()) + " of " + Utc.day(ca.from()) + "."))
+                .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy " + source + " to "
+                        + file + " on my machine. I need no restart.")));
+    }
+
+    /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.
+    private static Cure adviseRenewal(Credentials.Identity identity, ClusterState seen) {
+        return CertificateExpiryDetector.findExpiredOnMembers(seen)
+                        .anyMatch(finding -> finding.cures().getFirst().asks(BotCommand.RENEW_CERTIFICATES))
+                ? new Cure.Command(
+                        "Renew the members' certificates first. The plan also gives the commands for my own.",
+                        BotCommand.RENEW_CERTIFICATES)
+                : BotCertificateRenewal.advise(identity, seen);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// When one certificate that a cluster depends on ends.
+///
+/// - `where`: a member's host, or the bot
+/// - `name`: its file, or its subject where only a port has shown it. Within one observation, `what`, `where`
+///   and `name` are unique together.
+public record CertificateExpiry(Kind what, Subject where, String name, Instant notAfter) {
+    public enum Kind {
+        CLIENT_PORT("client port"),
+        PEER_PORT("peer port"),
+        /// A root or an intermediate.
+        AUTHORITY("authority"),
+        /// One that kubeadm made for a client of etcd.
+        CLIENT("client"),
+        BOT("bot");
+
+        private final String words;
+
+        Kind(String words) {
+            this.words = words;
+        }
+
+        public String words() {
+            return words;
+        }
+    }
+
+    /// Returns every observed certificate, the one that expires first at the front. `Detail.CERTIFICATES` gives all of
+    /// them. `Detail.VITALS` lacks the peer ports of hosts without a login.
+    public static List<CertificateExpiry> listAll(ClusterState seen) {
+        var byName = new LinkedHashMap<List<Object>, CertificateExpiry>();
+        Stream.concat(ObservedMember.all(seen).stream().flatMap(CertificateExpiry::listForMember), listForBot(seen))
+                .sorted(Comparator.comparing(CertificateExpiry::notAfter))
+                .forEach(one -> byName.putIfAbsent(List.of(one.what, one.where, one.name), one));
+        return List.copyOf(byName.values());
+    }
+
+    /// Whole days; negative once it has expired.
+    public long daysLeft(Instant now) {
+        return Math.floorDiv(
+                Duration.between(now, notAfter).toSeconds(), Duration.ofDays(1).toSeconds());
+    }
+
+    /// Whether the finding is about the end of a certificate.
+    public static boolean isExpiryFinding(Finding finding) {
+        return List.of(
+                        CertificateExpiryDetector.EXPIRED,
+                        CertificateExpiryDetector.EXPIRING,
+                        BotCertificateDetector.EXPIRED)
+                .contains(finding.code());
+    }
+
+    /// Whether the finding says that a certificate ends within 30 days.
+    public static boolean isDue(Finding finding) {
+        return finding.code().equals(CertificateExpiryDetector.EXPIRING);
+    }
+
+    /// The days left for the first certificate there.
+    public static long daysLeft(Subject where, ClusterState seen) {
+        return listAll(seen).stream()
+                .filter(one -> one.where.equals(where))
+                .mapToLong(one -> one.daysLeft(seen.at()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static Stream<CertificateExpiry> listForMember(ObservedMember member) {
+        var where = new Subject.Host(member.host());
+        var used = MemberCertificate.listByRole(member);
+        // A container may go on showing a certificate whose file was replaced.
+        var stale = MemberCertificate.fromHandshake(member.vitals().clientPort(), Role.SERVER)
+                .filter(shown -> Optional.ofNullable(used.get(Role.SERVER))
+                        .filter(file ->
+                                !file.facts().until().equals(shown.facts().until()))
+                        .isPresent());
+        return Stream.concat(
+                Stream.concat(used.values().stream(), stale.stream())
+                        .map(one -> new CertificateExpiry(
+                                kindOf(one.role()),
+                                where,
+                                one.isFile()
+                                        ? one.name()
+                                        : one.chain()
+                                                .map(CertificateExpiry::printableSubject)
+                                                .orElse(""),
+                                one.facts().until())),
+                MemberCertificate.listIntermediates(used.values()).stream()
+                        .map(link ->
+                                new CertificateExpiry(Kind.AUTHORITY, where, printableSubject(link), link.until())));
+    }
+
+    private static Kind kindOf(Role role) {
+        return switch (role) {
+            case SERVER -> Kind.CLIENT_PORT;
+            case PEER -> Kind.PEER_PORT;
+            case CLIENT_CA, PEER_CA -> Kind.AUTHORITY;
+            case API_SERVER_CLIENT, HEALTHCHECK_CLIENT -> Kind.CLIENT;
+        };
+    }
+
+    private static String printableSubject(CertificateChain certificate) {
+        return Formats.printable(certificate.subject());
+    }
+
+    private static Stream<CertificateExpiry> listForBot(ClusterState seen) {
+        var own = BotCertificateDetector.findCredentials(seen);
+        var identity = own.identity()
+                .map(Credentials.Identity::certificate)
+                .flatMap(file -> file.content()
+                        .map(chain -> new CertificateExpiry(Kind.BOT, new Subject.Bot(), file.path(), chain.until())));
+        return Stream.concat(identity.stream(), findBotCa(seen).stream());
+    }
+
+    static Optional<CertificateExpiry> findBotCa(ClusterState seen) {
+        var shown = ObservedMember.all(seen).stream()
+                .flatMap(member ->
+                        MemberCertificate.fromHandshake(member.vitals().clientPort(), Role.SERVER).stream())
+                .flatMap(used -> used.chain().stream())
+                .toList();
+        return BotCertificateDetector.findCredentials(seen)
+                .authority()
+                .flatMap(file -> file.content()
+                        .map(bundle -> new CertificateExpiry(
+                                Kind.AUTHORITY,
+                                new Subject.Bot(),
+                                file.path(),
+                                bundle.reliedOnBy(shown).until())));
+    }
+}

@@ -1,0 +1,271 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterCertificates;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.TlsFiles;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Certificates that have expired, will soon, or are not valid yet.
+public final class CertificateExpiryDetector implements Detector {
+    private static final String RENEW = "`renew certificates`. etcd needs no restart.";
+
+    public static final Code EXPIRED = new Code(
+            "certificate-expired",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate has expired`, often only after a restart.",
+            "A certificate of a member, or its authority's, has expired.",
+            RENEW);
+    static final Code EARLY = new Code(
+            "certificate-not-yet-valid",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate has expired or is not yet valid`.",
+            "A certificate begins in the future: a clock is or was wrong.",
+            "Correct the clock, or have the certificate signed again.");
+    static final Code EXPIRING = new Code(
+            "certificate-expiring",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "None yet.",
+            "A certificate of a member or of the bot expires within 30 days.",
+            RENEW);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EXPIRED, EARLY, EXPIRING);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var found = new ArrayList<Finding>();
+        for (var member : ObservedMember.all(seen)) {
+            var all = MemberCertificate.listByRole(member).values();
+            // It has to be valid by the member's clock as well as by those of its clients, for which ours stands.
+            var earliest = Collections.min(List.of(seen.at(), member.hostTime()));
+            var expired = filter(all, facts -> facts.until().isBefore(seen.at()));
+            var early = filter(all, facts -> facts.from().isAfter(earliest));
+            var soon = filter(all, facts -> expiresSoon(facts.until(), seen));
+            if (!expired.isEmpty()) {
+                found.add(expiredFinding(member, expired));
+            }
+            if (!early.isEmpty()) {
+                found.add(notYetValidFinding(member, early));
+            }
+            if (!soon.isEmpty()) {
+                found.add(EXPIRING.on(
+                                member.host(),
+                                "On " + member.host() + ", " + listNames(soon) + " will expire on "
+                                        + Utc.day(earliestExpiry(soon)) + ".")
+                        .curedBy(adviseRenewal(member, soon)));
+            }
+            MemberCertificate.listIntermediates(all).stream()
+                    .filter(link -> isDue(link.until(), seen))
+                    .forEach(link -> found.add(intermediateFinding(member, link)));
+        }
+        found.addAll(detectBotExpiry(seen));
+        return found;
+    }
+
+    static Stream<Finding> findExpiredOnMembers(ClusterState seen) {
+        return new CertificateExpiryDetector()
+                .in(seen).stream().filter(finding -> finding.code().equals(EXPIRED) && finding.matters());
+    }
+
+    /// Finds an authority that has expired, with only the cure for that.
+    public static Optional<Finding> findExpiredCa(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> MemberCertificate.listByRole(member).values().stream()
+                        .filter(used ->
+                                used.isAuthority() && used.facts().until().isBefore(seen.at()))
+                        .map(authority -> expiredFinding(member, List.of(authority))))
+                .findFirst();
+    }
+
+    private static Finding expiredFinding(ObservedMember member, List<MemberCertificate> expired) {
+        var matters = expired.stream().anyMatch(used -> used.role() != Role.HEALTHCHECK_CLIENT);
+        var what = expired.stream().map(MemberCertificate::name).distinct().count() > 1
+                ? "the certificates "
+                : expired.getFirst().isFile() ? "the certificate " : "";
+        return EXPIRED.on(
+                        member.host(),
+                        "On " + member.host() + ", "
+                                + (expired.stream().allMatch(MemberCertificate::isFile) ? what : "")
+                                + listNames(expired) + " expired on " + Utc.day(earliestExpiry(expired)) + ".")
+                .as(!matters ? Severity.NOTE : member.isServing() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(findExpiryLog(member))
+                .meaning(
+                        !matters
+                                ? "etcd does not need it. Scripts that use it fail."
+                                : member.isServing()
+                                        ? "Open connections go on, and new ones fail. Do not restart etcd before the"
+                                                + " renewal."
+                                        : "New connections fail. That harms no data, and needs no replacement or"
+                                                + " recovery.")
+                .curedBy(adviseRenewal(member, expired));
+    }
+
+    private static Finding notYetValidFinding(ObservedMember member, List<MemberCertificate> early) {
+        return EARLY.on(
+                        member.host(),
+                        "On " + member.host() + ", " + listNames(early) + " will not be valid before "
+                                + Utc.day(early.getFirst().facts().from()) + ".")
+                .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(findExpiryLog(member))
+                .meaning("New connections fail until then. That harms no data.")
+                .curedBy(new Cure.ByHand(
+                        "Check the clock on " + member.host() + ". If it is right, the signer's clock was wrong: have"
+                                + " the certificate signed again.",
+                        "timedatectl"));
+    }
+
+    private static List<Clue> findExpiryLog(ObservedMember member) {
+        return ObservedMember.lastAsEvidence(member.searchLog(Pattern.compile("certificate has expired")));
+    }
+
+    private static List<Cure> adviseRenewal(ObservedMember member, List<MemberCertificate> old) {
+        var cures = new ArrayList<Cure>();
+        var leaves = old.stream().filter(used -> !used.isAuthority()).toList();
+        old.stream()
+                .filter(MemberCertificate::isAuthority)
+                .findFirst()
+                .ifPresent(ca -> cures.add(new Cure.ByHand(
+                        "Sign the authority " + ca.name()
+                                + " again with its own key, so that all certificates stay valid. Put it on every"
+                                + " member and client. etcd reads a CA only at its start, so then restart one member"
+                                + " after the other.",
+                        ca.inspectCommand())));
+        if (!leaves.isEmpty()) {
+            cures.add(adviseLeafRenewal(member, leaves));
+        }
+        return cures;
+    }
+
+    private static Cure adviseLeafRenewal(ObservedMember member, List<MemberCertificate> old) {
+        var host = member.host();
+        var issuer = old.getFirst().chain().map(CertificateChain::issuer).orElse("");
+        if (member.unit().isPresent() && Distribution.signing(issuer).isEmpty()) {
+            return new Cure.Command(
+                    member.unit()
+                                    .map(TlsFiles::new)
+                                    .flatMap(TlsFiles::kubeadmFolder)
+                                    .isPresent()
+                            ? "Renew etcd's certificates with kubeadm, one node at a time."
+                            : "Renew them with your `renew-command`, or with new files that you have put beside the"
+                                    + " old ones.",
+                    BotCommand.RENEW_CERTIFICATES);
+        }
+        if (issuer.equals("CN=etcd-ca")) {
+            var lines = new ArrayList<String>();
+            old.forEach(used -> used.kubeadmName().ifPresent(name -> lines.add("kubeadm certs renew " + name)));
+            lines.add("kubeadm certs check-expiration");
+            return new Cure.ByHand(
+                    "If kubeadm made this node, renew on " + host + " as root. etcd needs no"
+                            + " restart. The last line shows what else of Kubernetes is due.",
+                    lines);
+        }
+        return Distribution.signing(issuer)
+                .map(owner -> new Cure.ByHand(
+                        owner.word() + " manages etcd's certificates. Rotate them on " + host + " as its manual says."))
+                .orElseGet(() -> new Cure.ByHand(
+                        "Have the same CA sign a new certificate for the same names and usages, and put it and its key"
+                                + " in place on " + host
+                                + ". etcd needs no restart. To see the old names and usages, in a root shell there:",
+                        old.stream()
+                                .flatMap(used -> used.inspectCommand().stream())
+                                .distinct()
+                                .toList()));
+    }
+
+    /// If the bot's certificate has expired and a member still answers, then only until the next full handshake.
+    private static List<Finding> detectBotExpiry(ClusterState seen) {
+        var own = BotCertificateDetector.findCredentials(seen);
+        var identity = own.identity()
+                .flatMap(mine -> mine.certificate()
+                        .content()
+                        .map(CertificateChain::until)
+                        .filter(until -> expiresSoon(until, seen)
+                                || (until.isBefore(seen.at())
+                                        && !seen.answered().isEmpty()))
+                        .map(until -> EXPIRING.at(
+                                        new Subject.Bot(),
+                                        "My own certificate "
+                                                + mine.certificate().path()
+                                                + describeExpiry(until, seen))
+                                .curedBy(BotCertificateRenewal.advise(mine, seen))));
+        var authority = CertificateExpiry.findBotCa(seen)
+                .filter(ca -> isDue(ca.notAfter(), seen))
+                .map(ca -> EXPIRING.at(
+                                new Subject.Bot(),
+                                "The authority in my file " + ca.name() + describeExpiry(ca.notAfter(), seen))
+                        .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
+        return Stream.concat(identity.stream(), authority.stream()).toList();
+    }
+
+    private static Finding intermediateFinding(ObservedMember member, CertificateChain link) {
+        var seen = member.seen();
+        return (link.until().isBefore(seen.at()) ? EXPIRED : EXPIRING)
+                .on(
+                        member.host(),
+                        "On " + member.host() + ", the intermediate authority " + Formats.printable(link.subject())
+                                + describeExpiry(link.until(), seen))
+                .as(link.until().isBefore(seen.at()) ? Severity.WARNING : Severity.NOTE)
+                .meaning("Every certificate that it has signed ends with it.")
+                .curedBy(new Cure.ByHand("Have it signed again, and put it behind the member's own certificate in the"
+                        + " same file. etcd needs no restart."));
+    }
+
+    private static String describeExpiry(Instant until, ClusterState seen) {
+        return (until.isBefore(seen.at()) ? " expired on " : " will expire on ") + Utc.day(until) + ".";
+    }
+
+    private static boolean isDue(Instant until, ClusterState seen) {
+        return until.isBefore(seen.at().plus(ClusterCertificates.DUE));
+    }
+
+    private static boolean expiresSoon(Instant until, ClusterState seen) {
+        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(ClusterCertificates.DUE));
+    }
+
+    private static List<MemberCertificate> filter(
+            Collection<MemberCertificate> all, Predicate<Symptoms.Certificate> test) {
+        return all.stream().filter(used -> test.test(used.facts())).toList();
+    }
+
+    private static String listNames(List<MemberCertificate> some) {
+        return Amounts.list(
+                some.stream().map(MemberCertificate::name).distinct().toList());
+    }
+
+    private static Instant earliestExpiry(List<MemberCertificate> some) {
+        return some.stream()
+                .map(used -> used.facts().until())
+                .min(Instant::compareTo)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,303 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.SettingNames;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Certificates that are in date, and still do not fit: their names, their authority or their usage.
+public final class CertificateMismatchDetector implements Detector {
+    static final Code NAMES = new Code(
+            "certificate-wrong-names",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate is valid for ..., not ...`",
+            "A member's certificate does not name the address at which it is dialed.",
+            "Have one signed that names it.");
+    static final Code AUTHORITY = new Code(
+            "certificate-wrong-authority",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
+            "One member's certificate or CA file is from another authority than the cluster's.",
+            "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
+    static final Code USAGE = new Code(
+            "certificate-lacks-usage",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate specifies an incompatible key usage`",
+            "A member uses its certificate as a server and as a client, and it allows only one of the two.",
+            "Have one signed with serverAuth and clientAuth.");
+
+    static final Code REFUSED = new Code(
+            "certificate-refused",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "A member logs `remote error: tls: bad certificate`, and its certificate looks right.",
+            "The others refuse it: it is revoked, has a name that they do not allow, or calls from an address that it"
+                    + " does not name.",
+            "Read the reason in their logs, after `rejected connection`.");
+
+    /// Of a larger bundle, such as the system's, only the beginning is read.
+    private static final int WHOLE_BUNDLE = 6;
+
+    private static final Pattern WRONG_USAGE = Pattern.compile("incompatible key usage");
+    private static final Pattern REFUSAL =
+            Pattern.compile("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
+    private static final Pattern COMPLAINT = Pattern.compile("x509: |tls: .*certificate");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(NAMES, AUTHORITY, USAGE, REFUSED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .flatMap(CertificateMismatchDetector::detectOnMember)
+                .toList();
+    }
+
+    /// One file often serves both ports, and is then named once.
+    private static Stream<Finding> detectOnMember(ObservedMember member) {
+        var peer = checkPeerNames(member)
+                .or(() -> checkPeerCa(member))
+                .or(() -> checkPeerUsage(member))
+                .or(() -> detectPeerRefusal(member))
+                .map(found -> addPeerImpact(found, member));
+        var client = checkClientPort(member)
+                .or(() -> checkGatewayUsage(member))
+                .filter(found -> !peer.map(Finding::summary).equals(Optional.of(found.summary())));
+        return Stream.concat(peer.stream(), client.stream());
+    }
+
+    private static Finding addPeerImpact(Finding found, ObservedMember member) {
+        return found.shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
+                .as(member.isServing() ? Severity.WARNING : Severity.CRITICAL)
+                .meaning(
+                        member.isServing()
+                                ? "Open connections between the members go on, and new ones fail. Do not restart a"
+                                        + " member now."
+                                : "It cannot talk to the other members. A new member with the same files would fail"
+                                        + " too.");
+    }
+
+    private static Optional<Finding> checkPeerNames(ObservedMember member) {
+        var dialed = MemberCertificate.peerUrl(member)
+                .map(Url::host)
+                .orElse(member.host().value());
+        // With DNS discovery the members check the domain instead.
+        if (member.unit().flatMap(unit -> unit.setting("ETCD_DISCOVERY_SRV")).isPresent()) {
+            return Optional.empty();
+        }
+        return MemberCertificate.find(member, Role.PEER)
+                .filter(peer -> !peer.facts().names().isEmpty()
+                        && !peer.chain()
+                                .map(chain -> chain.isFor(dialed))
+                                .orElseGet(() -> peer.facts().isFor(dialed) || dialed.contains(":")))
+                .map(peer -> wrongNamesFinding(member, peer, dialed));
+    }
+
+    private static Finding wrongNamesFinding(ObservedMember member, MemberCertificate used, String dialed) {
+        var names = used.facts().names().isEmpty()
+                ? "no address"
+                : Formats.printable(String.join(", ", used.facts().names()));
+        return NAMES.on(member.host(), describe(member, used) + " is for " + names + " and not for " + dialed + ".")
+                .curedBy(adviseReissue(member, used, "that also names " + dialed));
+    }
+
+    private static Optional<Finding> checkPeerCa(ObservedMember member) {
+        var others = member.others().stream()
+                .filter(other -> trustsPeer(other, other).orElse(false))
+                .toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        var witness = others.getFirst();
+        var theirs = MemberCertificate.find(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
+        if (others.stream().noneMatch(other -> trustsPeer(other, member).orElse(true))) {
+            return MemberCertificate.find(member, Role.PEER)
+                    .map(peer -> AUTHORITY
+                            .on(
+                                    member.host(),
+                                    describe(member, peer) + " is not signed by the CA that the other members trust.")
+                            .shownBy(Clue.read(
+                                    member.seen().at(),
+                                    "Its issuer is " + printableIssuer(peer) + ", and " + theirs
+                                            + " has not signed it."))
+                            .curedBy(adviseReissue(member, peer, "for " + member.host())));
+        }
+        if (others.stream().noneMatch(other -> trustsPeer(member, other).orElse(true))) {
+            return MemberCertificate.find(member, Role.PEER_CA)
+                    .map(ca -> AUTHORITY
+                            .on(member.host(), describe(member, ca) + " is not the CA of the other members.")
+                            .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
+                                    + ". Then restart etcd there: it reads a CA only at its start.")));
+        }
+        return Optional.empty();
+    }
+
+    /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
+    private static Optional<Boolean> trustsPeer(ObservedMember judge, ObservedMember member) {
+        return MemberCertificate.findChain(judge, Role.PEER_CA)
+                .filter(bundle -> bundle.all().size() <= WHOLE_BUNDLE)
+                .flatMap(ca -> MemberCertificate.findChain(member, Role.PEER).map(chain -> chain.isSignedBy(ca)));
+    }
+
+    private static Optional<Finding> checkPeerUsage(ObservedMember member) {
+        var hasAnother = member.unit()
+                .flatMap(unit -> unit.setting("ETCD_PEER_CLIENT_CERT_FILE")
+                        .or(() -> unit.configFile()
+                                .map(file -> file.settings().get(SettingNames.toConfigKey("peer-client-cert-file")))))
+                .isPresent();
+        var asClient = MemberCertificate.find(member, Role.PEER_CA).isPresent() && !hasAnother;
+        return MemberCertificate.find(member, Role.PEER)
+                .flatMap(peer -> peer.chain()
+                        .filter(chain -> !chain.servesServer() || (asClient && !chain.servesClient()))
+                        .map(chain ->
+                                missingUsageFinding(member, peer, chain.servesServer() ? "clientAuth" : "serverAuth")));
+    }
+
+    /// The log is the last resort, for reasons that no file shows.
+    private static Optional<Finding> detectPeerRefusal(ObservedMember member) {
+        var seen = member.seen();
+        var started = member.process().map(HostExam.EtcdProcess::started).orElse(Instant.MIN);
+        // A member that is turned away for its address only sees its connections closed.
+        var stranger = Pattern.compile("rejected connection.*tls: \\W{0,2}"
+                + Pattern.quote(member.host().value()) + "\\W{0,2} does not match any of");
+        var isStranger = member.others().stream()
+                .flatMap(other -> other.searchLog(stranger).stream())
+                .anyMatch(line -> line.at().isAfter(started));
+        if (member.isServing()
+                || member.isSilent(EndpointView.Silence.DENIED)
+                || (!isStranger
+                        && member.searchLog(REFUSAL).stream()
+                                .noneMatch(line -> line.at().isAfter(started)))
+                || Stream.of(new CertificateExpiryDetector(), new StaleCertificateDetector(), new UnreadCaDetector())
+                        .flatMap(other -> other.in(seen).stream())
+                        .anyMatch(Finding::matters)) {
+            return Optional.empty();
+        }
+        var rejection = Pattern.compile(
+                "rejected connection.*" + Pattern.quote(member.host().value()) + "\\]?:");
+        var peer = MemberCertificate.find(member, Role.PEER);
+        return Optional.of(REFUSED.on(
+                        member.host(),
+                        "The other members refuse the certificate of " + member.host()
+                                + peer.map(file -> ", " + file.name()).orElse("") + ".")
+                .shownBy(member.others().stream()
+                        .flatMap(other -> ObservedMember.lastAsEvidence(other.searchLog(rejection)).stream())
+                        .limit(1)
+                        .toList())
+                .curedBy(new Cure.ByHand(
+                        isStranger
+                                ? "Have a certificate signed that names the address " + member.host()
+                                        + ", or let DNS resolve that address to a name that it has."
+                                : "Their logs give the reason after \"rejected connection\". Compare the certificate"
+                                        + " with their --peer-cert-allowed-cn and --peer-crl-file, and with the address"
+                                        + " from which it calls.",
+                        peer.map(MemberCertificate::inspectCommand).orElse(List.of()))));
+    }
+
+    /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.
+    private static Optional<Finding> checkGatewayUsage(ObservedMember member) {
+        var lines = member.searchLog(WRONG_USAGE);
+        return MemberCertificate.find(member, Role.SERVER)
+                .filter(server -> !lines.isEmpty()
+                        && server.chain().filter(chain -> !chain.servesClient()).isPresent())
+                .map(server -> missingUsageFinding(member, server, "clientAuth")
+                        .as(Severity.WARNING)
+                        .shownBy(ObservedMember.lastAsEvidence(lines))
+                        .meaning("Clients of etcd's JSON gateway fail, such as Patroni. gRPC clients work."));
+    }
+
+    private static Finding missingUsageFinding(ObservedMember member, MemberCertificate used, String usage) {
+        return USAGE.on(member.host(), describe(member, used) + " lacks the usage " + usage + ".")
+                .curedBy(adviseReissue(member, used, "with the usages serverAuth and clientAuth"));
+    }
+
+    /// Explains why the bot fails at this member's client port.
+    private static Optional<Finding> checkClientPort(ObservedMember member) {
+        if (!member.isSilent(EndpointView.Silence.TLS) || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
+            return Optional.empty();
+        }
+        var server = MemberCertificate.find(member, Role.SERVER)
+                .filter(file -> file.chain()
+                        .filter(chain -> chain.leaf().equals(tls.shown().leaf()))
+                        .isPresent())
+                .or(() -> MemberCertificate.fromHandshake(tls, Role.SERVER))
+                .orElseThrow();
+        var ca = member.vitals().credentials().authority().flatMap(Credentials.Pem::content);
+        var othersFit = member.others().stream().anyMatch(ObservedMember::isAnswering);
+        Optional<Finding> found = Optional.empty();
+        if (ca.isPresent() && !tls.shown().isSignedBy(ca.get())) {
+            found = Optional.of(AUTHORITY
+                            .on(
+                                    member.host(),
+                                    describe(member, server)
+                                            + " is not signed by the CA that has signed those of the other members.")
+                            .shownBy(Clue.read(member.seen().at(), "Its issuer is " + printableIssuer(server) + "."))
+                            .curedBy(adviseReissue(member, server, "for " + member.host())))
+                    .filter(_ -> othersFit);
+        } else if (!tls.shown().isFor(tls.dialed())) {
+            found = Optional.of(wrongNamesFinding(member, server, tls.dialed())
+                    .curedBy(new Cure.ByHand(
+                            "Or write one of the names that it has into my endpoints, and restart me.")));
+        } else if (!tls.shown().servesServer()) {
+            found = Optional.of(missingUsageFinding(member, server, "serverAuth"));
+        } else if (tls.refusesUs() && othersFit) {
+            found = Optional.of(AUTHORITY
+                    .on(member.host(), member.host() + " refuses my certificate, which the other members take.")
+                    .shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
+                    .curedBy(new Cure.ByHand("Compare "
+                            + MemberCertificate.find(member, Role.CLIENT_CA)
+                                    .map(MemberCertificate::name)
+                                    .orElse("the --trusted-ca-file")
+                            + " on " + member.host() + " with that of the others, and check its clock. etcd reads a CA"
+                            + " only at its start.")));
+        }
+        return found.map(one -> one.meaning("Clients like me cannot connect there. The member itself may be well."));
+    }
+
+    private static Cure adviseReissue(ObservedMember member, MemberCertificate used, String how) {
+        var kubeadm = member.unit()
+                .filter(HostView.UnitFacts::isPod)
+                .flatMap(_ -> used.kubeadmName())
+                .map(name -> " With kubeadm, move both files away and run \"kubeadm init phase certs " + name
+                        + "\" with the node's --config; a renewal would keep the old names.")
+                .orElse("");
+        return new Cure.ByHand(
+                "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
+                        + member.host() + ". etcd needs no restart." + kubeadm
+                        + " To see the present certificate, in a root shell there:",
+                used.inspectCommand());
+    }
+
+    private static String describe(ObservedMember member, MemberCertificate used) {
+        return "On " + member.host() + ", " + (used.isFile() ? "the certificate " : "") + used.name();
+    }
+
+    private static String printableIssuer(MemberCertificate used) {
+        return Formats.printable(used.chain().map(CertificateChain::issuer).orElse(""));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quorate.core.detect.certificates;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A member has a certificate of a new CA. The others have that CA in their files, and still run without it.
+public final class UnreadCaDetector implements Detector {
+    private static final Code REJECTED = new Code(
+            "certificate-ca-not-read",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member does not rejoin with its new certificate, and the others log `unknown authority`.",
+            "The other members were started before the new CA was put into their CA file.",
+            "Put its old certificate back, `restart members`, and only then exchange the certificates.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(REJECTED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .filter(member -> !member.isServing())
+                .flatMap(member -> MemberCertificate.find(member, Role.PEER).stream()
+                        .flatMap(peer -> detectRejection(member, peer).stream()))
+                .toList();
+    }
+
+    private static Optional<Finding> detectRejection(ObservedMember member, MemberCertificate peer) {
+        var judges = member.others().stream()
+                .filter(other -> other.isRunning()
+                        && peer.chain()
+                                .filter(chain -> rejects(other, member, chain))
+                                .isPresent())
+                .sorted(Comparator.comparing(ObservedMember::isLeader))
+                .toList();
+        if (judges.isEmpty()) {
+            return Optional.empty();
+        }
+        var names =
+                Amounts.list(judges.stream().map(ObservedMember::host).sorted().toList());
+        return Optional.of(REJECTED.on(
+                        member.host(),
+                        member.host() + " is rejected, because etcd on " + names
+                                + " has not read the new CA that signed its certificate.")
+                .shownBy(ObservedMember.lastAsEvidence(findRejections(judges.getFirst(), member)))
+                .meaning("etcd reads a CA file only at its start. The data is not the fault, and a new member with this"
+                        + " certificate would be rejected too.")
+                .curedBy(adviseRestarts(member, peer, judges)));
+    }
+
+    /// Whether the judge's CA file has signed the chain, and what its process has read of that file has not.
+    private static boolean rejects(ObservedMember judge, ObservedMember member, CertificateChain chain) {
+        var file = MemberCertificate.listByRole(judge).get(Role.PEER_CA);
+        if (file == null) {
+            return false;
+        }
+        var signers = file.chain().stream()
+                .flatMap(bundle -> bundle.each().stream())
+                .filter(chain::isSignedBy)
+                .toList();
+        return !signers.isEmpty()
+                && (StaleCertificateDetector.findUnreadCas(judge, file).containsAll(signers)
+                        || (hasChanged(judge, file)
+                                && !findRejections(judge, member).isEmpty()));
+    }
+
+    private static List<LogLine> findRejections(ObservedMember judge, ObservedMember member) {
+        return judge.searchLog(Pattern.compile("rejected connection(?! on client).*[\"\\[]"
+                + Pattern.quote(member.host().value()) + "\\]?:\\d.*signed by unknown authority"));
+    }
+
+    private static boolean hasChanged(ObservedMember judge, MemberCertificate file) {
+        return judge.inspection()
+                .flatMap(exam -> exam.process()
+                        .flatMap(process -> exam.timeline()
+                                .of(file.name())
+                                .filter(read -> read.changed().isAfter(process.started()))))
+                .isPresent();
+    }
+
+    private static List<Cure> adviseRestarts(
+            ObservedMember member, MemberCertificate peer, List<ObservedMember> judges) {
+        var first = judges.getFirst();
+        var restart = first.unit().stream()
+                .map(unit -> unit.isPod() ? Container.END_POD : "systemctl restart --no-block " + unit.name())
+                .toList();
+        var order = judges.stream().map(judge -> judge.host().value()).collect(Collectors.joining(", then on "));
+        if (!(member.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of(new Cure.ByHand("Restart etcd on " + order + ".", restart));
+        }
+        if (clear.quorum().failureTolerance() > 0) {
+            return judges.stream()
+                    .<Cure>map(judge -> new Cure.Command(
+                            "Let " + judge.host() + " read its CA file:", BotCommand.restart(judge.host())))
+                    .toList();
+        }
+        return List.of(
+                new Cure.ByHand("On " + member.host() + ", put the old certificate and its key back"
+                        + (peer.isFile() ? " at " + peer.name() : "") + ". It then rejoins without a restart."),
+                new Cure.Command(
+                        "When it is back, let all members read the new CA. Exchange the certificates afterwards.",
+                        BotCommand.RESTART_MEMBERS),
+                new Cure.ByHand(
+                        "If the old certificate is gone, restart etcd yourself on " + order
+                                + ". Wait for each to be up again. I plan no such restart, because the cluster has no"
+                                + " quorum during the first.",
+                        restart));
+    }
+}

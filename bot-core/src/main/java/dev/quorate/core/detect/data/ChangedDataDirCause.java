@@ -1,0 +1,71 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The settings name another data directory than the one from which etcd last served, and the data was left behind.
+public final class ChangedDataDirCause implements HostCause {
+    /// The host lists the directory of a write-ahead log only if it is the former one.
+    private static final Pattern LEFT_BEHIND = Pattern.compile(StartLog.PATH + "/member/wal");
+
+    private static final Code CODE = new Code(
+            "data-dir-changed",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "etcd exits with \"member has already been bootstrapped\" after its settings were changed.",
+            "data-dir names another directory, and the data is still in the former one.",
+            "Set data-dir back, and start the member.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    /// Only data that would otherwise count as gone is looked for. A member that never started has none.
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var looksWiped = new WipedDataCause()
+                .detect(host)
+                .filter(found -> found.code().id().equals("data-wiped"));
+        var isNew = host.seen().lastMemberList().stream()
+                .anyMatch(member -> member.isAt(host.address()) && !member.started());
+        return looksWiped
+                .filter(_ -> !isNew)
+                .flatMap(_ -> host.data())
+                .flatMap(data -> findFormerDirectory(host).map(former -> toFinding(host, data.path(), former)));
+    }
+
+    private static Optional<String> findFormerDirectory(ObservedHost host) {
+        return host.files().stream()
+                .map(file -> LEFT_BEHIND.matcher(file.path()))
+                .filter(path -> path.matches())
+                .map(path -> path.group(1))
+                .findFirst();
+    }
+
+    private static Finding toFinding(ObservedHost host, String present, String former) {
+        var cures = new HostCures(host);
+        var byHand =
+                cures.editSettings("set data-dir back to " + former).stream().filter(Cure.ByHand.class::isInstance);
+        return CODE.on(
+                        host.address(),
+                        "etcd is down on " + host.address() + " because its data-dir was changed to " + present
+                                + ", and its data was not moved.")
+                .shownBy(host.evidence("etcd last served from " + former + ", which still holds a write-ahead log."))
+                .meaning("It needs no replacement. To move the data later, stop etcd and move the directory `member`.")
+                .curedBy(Stream.concat(
+                                byHand, Stream.of(cures.startMember("Then let me check the data and start etcd.")))
+                        .toList());
+    }
+}

@@ -1,0 +1,139 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// etcd cannot read its database or its write-ahead log, usually after a power failure or a full disk.
+
+public final class DamagedDataCause implements HostCause {
+    private static final Pattern DATABASE =
+            Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
+                + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page"
+                + " (type|allocation)|unexpected type/flags|(open (database|backend)|open backend at).{0,400}(invalid"
+                + " database|checksum error|version mismatch|file size too small)|failed to unmarshal"
+                + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
+                + " revision");
+    private static final Pattern IN_LIBRARY =
+            Pattern.compile("^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$");
+    private static final Pattern NO_DATABASE = Pattern.compile(
+            "failed to find database snapshot file|database snapshot file path error|database file .{0,300} (is"
+                + " missing|does not match)|recovering backend from snapshot error|failed to recover v3 backend from"
+                + " snapshot");
+    private static final Pattern LOG = Pattern.compile(
+            "wal(pb)?: (crc mismatch|max entry size limit exceeded|file not found|snapshot (not found|mismatch)|slice"
+                + " bounds out of range|conflicting metadata)|read wal error|failed to (read|repair|open) WAL|open wal"
+                + " error|WAL error .{0,80} cannot be repaired|(discovery failed|etcdmain: ).{0,20}(unexpected"
+                + " EOF|proto: )|state\\.commit \\d+ is out of range");
+
+    private static final Pattern DIFFERENT = Pattern.compile("found data inconsistency with peers");
+    private static final Pattern OF_HOST = Pattern.compile(
+            ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
+                    + "|too many open files|file already locked");
+    private static final Pattern CRASH = Pattern.compile("^(panic: |unexpected fault address)");
+
+    /// A failed start may itself touch the files.
+    private static final Duration SAME_START = Duration.ofSeconds(10);
+
+    public static final Code DAMAGED_DATABASE = newCode(
+            "database-damaged",
+            "etcd panics at each start, as with \"freepages: failed to get all reachable pages\".",
+            "Pages of member/snap/db are damaged.");
+    public static final Code MISSING_DATABASE = newCode(
+            "database-missing",
+            "etcd panics with \"failed to find database snapshot file\".",
+            "member/snap/db is missing, or older than the log says.");
+    private static final Code DAMAGED_LOG = newCode(
+            "wal-damaged",
+            "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
+            "A file of the write-ahead log is cut off, damaged or missing.");
+
+    private static final Code INCONSISTENT = newCode(
+            "data-inconsistent",
+            "etcd exits with \"found data inconsistency with peers\".",
+            "Its check at the start found other data than the other members have.");
+
+    private static Code newCode(String id, String symptom, String cause) {
+        return new Code(
+                id,
+                Layer.DATA,
+                Severity.WARNING,
+                symptom,
+                cause,
+                "Replace the member. If no member has intact data, restore a snapshot.");
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG, INCONSISTENT);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return detectDamage(host).filter(_ -> host.isMember()).map(new DataLossCures(host)::addCures);
+    }
+
+    public static boolean isDamaged(ObservedHost host) {
+        return detectDamage(host).isPresent();
+    }
+
+    /// Whether the finding is about data from which etcd cannot start, not even by force.
+    public static boolean barsRecovery(Finding finding) {
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG).contains(finding.code());
+    }
+
+    static boolean isOnlyWalDamaged(ObservedHost host) {
+        return detectDamage(host)
+                .filter(found -> found.code().equals(DAMAGED_LOG))
+                .isPresent();
+    }
+
+    /// A line says nothing about files that were written after it, as by a restore.
+    static boolean isAboutPresentFiles(StartLog.Match line, ObservedHost host) {
+        return host.data()
+                .flatMap(DataDirectory::times)
+                .filter(times -> Stream.concat(Stream.of(times.written()), times.born().stream())
+                        .anyMatch(line.line().at().plus(SAME_START)::isBefore))
+                .isEmpty();
+    }
+
+    private static Optional<Finding> detectDamage(ObservedHost host) {
+        return detectInLog(host, NO_DATABASE, MISSING_DATABASE, "its database is missing, or older than its log")
+                .or(() -> detectInLog(host, LOG, DAMAGED_LOG, "its write-ahead log is damaged"))
+                .or(() -> detectInLog(host, DIFFERENT, INCONSISTENT, "its data differs from that of the others"))
+                .or(() -> detectInLog(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> detectInLog(host, IN_LIBRARY, DAMAGED_DATABASE, "it crashes while it reads its database")
+                        .map(found -> found.shownBy(host.lastStart().findEvidence(CRASH))))
+                .or(() -> host.data()
+                        .filter(data -> data.damaged() && !host.hasUnit(UnitFacts::running))
+                        .map(data -> downFinding(host, DAMAGED_LOG, "its write-ahead log is damaged")
+                                .shownBy(host.evidence(
+                                        "I read the log in " + data.path() + ", and etcd would not start from it."))));
+    }
+
+    private static Optional<Finding> detectInLog(ObservedHost host, Pattern pattern, Code code, String why) {
+        return host.lastStart()
+                .find(pattern)
+                .filter(line -> isAboutPresentFiles(line, host) && !isHostsFault(host))
+                .map(line -> downFinding(host, code, why).shownBy(line.toEvidence()));
+    }
+
+    /// etcd reports a file that it may not open, or has no memory for, with the same words as a damaged one.
+    private static boolean isHostsFault(ObservedHost host) {
+        return host.lastStart().find(OF_HOST).isPresent();
+    }
+
+    private static Finding downFinding(ObservedHost host, Code code, String why) {
+        return code.on(host.address(), "etcd is down on " + host.address() + " because " + why + ".");
+    }
+}

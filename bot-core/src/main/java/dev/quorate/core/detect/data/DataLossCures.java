@@ -1,0 +1,96 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
+import java.util.Optional;
+
+/// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
+public record DataLossCures(ObservedHost host) {
+
+    /// Whether starting etcd from the data on this host loses nothing, as far as the observation shows.
+    public static boolean isSafeToStart(ObservedHost host) {
+        return host.hasWal()
+                && !host.seen().holdsOutdatedLog(host.address())
+                && host.compareData()
+                        .filter(standing -> Copies.isUnique(standing) || standing instanceof Copies.Unsure)
+                        .isEmpty();
+    }
+
+    /// Adds meaning and cures to a finding.
+    Finding addCures(Finding finding) {
+        return host.quorum()
+                .map(clear -> addCuresWithQuorum(finding, clear))
+                .orElseGet(() -> addCuresWithoutQuorum(finding));
+    }
+
+    private Finding addCuresWithQuorum(Finding finding, ClusterHealth.Clear clear) {
+        var copies = new Copies(host.seen(), clear);
+        var isDoubtful = (copies.lost().isPresent() && !(copies.standing(host.address()) instanceof Copies.Covered))
+                || !copies.unique().isEmpty()
+                || copies.standing(host.address()) instanceof Copies.Unsure
+                || BesideDisk.in(host.seen(), clear).isMajority()
+                || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
+        return isDoubtful
+                ? finding.as(Severity.CRITICAL)
+                        .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
+                                + " that is settled.")
+                        .curedBy(adviseStop("Keep etcd stopped on " + host.address() + ", and keep its files."))
+                : finding.meaning((copies.lost().isPresent()
+                                        ? "This host has nothing that the others lack"
+                                        : "The healthy members have the cluster's data")
+                                + ", so a replacement loses nothing.")
+                        .curedBy(new Cure.Command(
+                                "Replace the member. It gets its data from the others.",
+                                BotCommand.replace(host.address())));
+    }
+
+    /// Whether a recovery or a restore is needed depends on all members, so `QuorumLoss` says that.
+    private Finding addCuresWithoutQuorum(Finding finding) {
+        if (host.seen().endpoints().size() > 1) {
+            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there"
+                    + host.unit()
+                            .filter(unit -> !unit.stopped())
+                            .map(unit -> " (`" + unit.stopCommand() + "`)")
+                            .orElse("")
+                    + ", because members without data could found a new, empty cluster.");
+        }
+        var snapshot = host.seen().catalog().latest();
+        return finding.meaning("I know no other member that has the data, and a restart does not help."
+                        + snapshot.map(this::describeAge).orElse(""))
+                .curedBy(adviseSalvage(snapshot).stream().toList());
+    }
+
+    private String describeAge(Snapshot snapshot) {
+        return " My newest snapshot is " + snapshot.describeAge(host.seen().at()) + ".";
+    }
+
+    /// Beside a damaged log, the database may be whole and newer than every snapshot.
+    private Optional<Cure> adviseSalvage(Optional<Snapshot> snapshot) {
+        return host.data()
+                .filter(_ -> DamagedDataCause.isOnlyWalDamaged(host))
+                .flatMap(data -> data.database()
+                        .filter(stored -> stored.revision()
+                                > snapshot.map(Snapshot::revision).orElse(1L))
+                        .map(stored -> new Cure.ByHand(
+                                "Its database can still be read and goes further, to revision " + stored.revision()
+                                        + ". Copy it on " + host.address()
+                                        + " first. etcdutl snapshot restore --skip-hash-check accepts such a copy.",
+                                "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged")));
+    }
+
+    private Cure adviseStop(String words) {
+        return new Cure.ByHand(
+                words,
+                host.unit().filter(unit -> !unit.stopped()).map(UnitFacts::stopCommand).stream()
+                        .toList());
+    }
+}

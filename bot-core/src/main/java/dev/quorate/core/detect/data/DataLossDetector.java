@@ -1,0 +1,165 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The cluster lacks data that it once had, however healthy its members are.
+public final class DataLossDetector implements Detector {
+    public static final Code AHEAD = new Code(
+            "data-ahead",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "The cluster serves, but keys are missing and one member stays down.",
+            "A majority came back with empty or old disks. The member that is down has the real data.",
+            "Keep etcd stopped there, and `recover cluster from X`.");
+    public static final Code LOST = new Code(
+            "revision-went-back",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "The revision is lower than it was.",
+            "The members lost data, or somebody restored them by hand.",
+            "Look at the snapshots and the data set aside that the finding names.");
+    static final Code OUTDATED = new Code(
+            "data-before-restore",
+            Layer.DATA,
+            Severity.WARNING,
+            "One member does not rejoin after a restore.",
+            "It still has the data from before the restore.",
+            "`replace member X`.");
+    static final Code STRANDED = new Code(
+            "writes-set-aside",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "Writes are missing after an aborted recovery.",
+            "They are in a directory that was set aside.",
+            "Take from it what you need, then move it away.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(AHEAD, LOST, OUTDATED, STRANDED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var found = new ArrayList<Finding>();
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            var copies = new Copies(seen, clear);
+            copies.unique().forEach(host -> found.add(hostAheadFinding(copies, host)));
+            copies.lost().ifPresent(then -> found.add(lostDataFinding(copies, then)));
+            seen.hosts().stream()
+                    .map(HostView::address)
+                    .filter(host -> seen.holdsOutdatedLog(host)
+                            && clear.members().stream().anyMatch(member -> member.isAt(host)))
+                    .forEach(host ->
+                            found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
+                                    .curedBy(new Cure.Command(
+                                            "Give it the restored data. Its old data is set aside:",
+                                            BotCommand.replace(host)))));
+        }
+        new KeptCopies(seen).stranded().forEach(clause -> found.add(STRANDED.inCluster("Note that " + clause + ".")));
+        return found;
+    }
+
+    private static Finding hostAheadFinding(Copies copies, Address host) {
+        var finding = AHEAD.on(host, host + " has data that the cluster lacks.")
+                .shownBy(Clue.read(copies.seen().at(), copies.words(host)));
+        return copies.hasFoundedSecondCluster(host)
+                ? finding.meaning("etcd began there with an empty disk, in a second cluster, and took writes. The"
+                                + " healthy members have the older history, which a recovery from "
+                                + host + " would give up.")
+                        .curedBy(adviseGivingUp(host, copies))
+                : finding.meaning("Clients read old or empty data. Keep etcd stopped on " + host
+                                + ", and replace or remove no member.")
+                        .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
+    }
+
+    private static List<Cure> adviseGivingUp(Address host, Copies copies) {
+        var seen = copies.seen();
+        var unit = seen.unit(host).orElseThrow();
+        var data = seen.data(host).orElseThrow();
+        var isMember = copies.cluster().members().stream().anyMatch(member -> member.isAt(host));
+        return List.of(
+                new Cure.ByHand(
+                        "On " + host
+                                + ", set that data aside. This deletes nothing, so you can read those writes later.",
+                        unit.stopCommand(),
+                        SetAsideData.focusOn(host, unit, data).moveAside("second")),
+                new Cure.Command(
+                        "Then give the host the cluster's data.",
+                        isMember ? BotCommand.replace(host) : BotCommand.add(host, seen)));
+    }
+
+    private static Finding lostDataFinding(Copies copies, Sighting then) {
+        var now = copies.cluster();
+        var sameId = then.cluster().equals(now.id());
+        var finding = LOST.inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
+                        + copies.time(then.at()) + " and is " + now.revision() + " now"
+                        + (sameId ? "." : ", under an id that it had before a restore."))
+                .meaning(sameId ? "" : "It was cluster " + then.cluster() + " then, and is " + now.id() + " now.");
+        // What is older than the restore would only distract from the member that has the restored data.
+        if (!sameId && !copies.unique().isEmpty()) {
+            return finding;
+        }
+        var others = new KeptCopies(copies.seen());
+        var kept = Stream.concat(
+                        snapshotsWithMore(copies).stream()
+                                .map(snapshot ->
+                                        "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
+                        others.setAside().stream())
+                .toList();
+        var where = kept.isEmpty()
+                ? "I know of no snapshot that has more."
+                : "To find the missing data, look at " + String.join(", ", kept) + ".";
+        return finding.meaning((finding.meaning() + " " + where).strip()).curedBy(adviseRecovery(copies));
+    }
+
+    private static List<Snapshot> snapshotsWithMore(Copies copies) {
+        var seen = copies.seen();
+        var ahead = new KeptCopies(seen).snapshotsAheadOf(Copy.of(copies.cluster(), seen));
+        return ahead.isEmpty()
+                ? RefoundedCluster.earlierSnapshots(seen).stream().limit(1).toList()
+                : ahead;
+    }
+
+    /// A host that is away may have all of it. A snapshot has less, and a restore gives up the newer writes.
+    private static List<Cure> adviseRecovery(Copies copies) {
+        var seen = copies.seen();
+        var furthest = snapshotsWithMore(copies).stream().findFirst();
+        var restore = furthest.stream()
+                .<Cure>map(snapshot -> new Cure.Command(
+                        "Unless somebody went back on purpose, restore " + snapshot.fileName()
+                                + ". It lacks the writes after revision " + snapshot.revision()
+                                + ", and what clients have written since the loss is set aside.",
+                        new RebuildSource(seen).restoreCommand(snapshot)))
+                .toList();
+        var away = seen.voterHosts().stream()
+                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .toList();
+        var best = furthest.map(snapshot -> Copy.of(snapshot, seen.lineage()))
+                .orElseGet(() -> Copy.of(copies.cluster(), seen));
+        var cures = copies.unique().isEmpty() ? new SetAsideData(seen).adviseIfAhead(best, restore) : restore;
+        return away.isEmpty() || cures.isEmpty()
+                ? cures
+                : List.of(new Cure.Choice(
+                        AbsentHostCures.askIfReturning(away), AbsentHostCures.adviseBringBack(away, seen), cures));
+    }
+}

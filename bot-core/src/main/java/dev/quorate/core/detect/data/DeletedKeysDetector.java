@@ -1,0 +1,110 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/// Most keys were deleted. etcd is healthy, and only a person knows whether that was meant.
+public final class DeletedKeysDetector implements Detector {
+    static final Code DELETED = new Code(
+            "keys-deleted",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "etcd is healthy, but all or most keys are gone.",
+            "A client deleted them.",
+            "Read them from etcd's history before it is compacted. Otherwise restore a snapshot from before.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DELETED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return KeyLoss.in(seen).map(DeletedKeysDetector::toFinding).stream().toList();
+    }
+
+    private static Finding toFinding(KeyLoss loss) {
+        var now = loss.history().now();
+        return DELETED.inCluster(describeDeletion(loss) + ", " + describeHistory(loss) + ".")
+                .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
+                .shownBy(Clue.read(
+                        loss.seen().at(),
+                        loss.before().keys() + " keys at revision "
+                                + loss.before().revision() + ", " + now.keys() + " at revision " + now.revision()))
+                .meaning(describeImpact(loss))
+                .curedBy(Stream.of(adviseExport(loss), adviseRestore(loss))
+                        .flatMap(Optional::stream)
+                        .toList());
+    }
+
+    private static String describeDeletion(KeyLoss loss) {
+        var had = loss.before().keys();
+        var left = loss.history().now().keys();
+        return (left == 0 ? "All " + had : had - left + " of " + had) + " keys were deleted after revision "
+                + loss.before().revision();
+    }
+
+    private static String describeHistory(KeyLoss loss) {
+        return loss.isInHistory()
+                ? "and etcd's history still has them"
+                : "and etcd's history no longer has them: it is compacted up to revision "
+                        + loss.history().compacted();
+    }
+
+    private static String describeImpact(KeyLoss loss) {
+        var sentences = new StringJoiner(" ");
+        if (loss.isInHistory()) {
+            sentences.add("The next compaction destroys them. " + BotCommand.FREE_SPACE
+                    + " compacts, and Kubernetes does every five minutes.");
+        }
+        if (!loss.isAbrupt()) {
+            sentences.add("They may have gone in ordinary use, as when leases end or a queue is worked off.");
+        } else if (loss.snapshot().isEmpty()) {
+            sentences.add("I have no snapshot from before the deletion that has them.");
+        }
+        if (loss.isNews()) {
+            sentences.add("If the deletion was intended, " + BotCommand.SAVE_SNAPSHOT + " ends this warning.");
+        }
+        return sentences.toString();
+    }
+
+    private static Optional<Cure> adviseExport(KeyLoss loss) {
+        var file = "keys-" + loss.before().revision() + ".json";
+        return Optional.<Cure>of(new Cure.ByHand(
+                        "Save the keys to a file now, with the certificates or user that your etcdctl needs. The file"
+                                + " has keys and values in base64; the second line lists the keys. Put back what you"
+                                + " need with `etcdctl put`, which needs no outage.",
+                        "(umask 077; " + loss.reading() + " --command-timeout=5m -w json > " + file + ")",
+                        loss.reading() + " --keys-only"))
+                .filter(_ -> loss.isInHistory());
+    }
+
+    private static Optional<Cure> adviseRestore(KeyLoss loss) {
+        return loss.snapshot().filter(_ -> loss.isAbrupt()).map(snapshot -> {
+            var missed = loss.before().revision() - snapshot.revision();
+            return new Cure.Command(
+                    (loss.isInHistory() ? "Or restore" : "Restore") + " the last snapshot from before the deletion ("
+                            + snapshot.describeAge(loss.seen().at()) + ", revision " + snapshot.revision()
+                            + "). That stops the cluster, and loses all writes since the snapshot"
+                            + (missed == 0
+                                    ? "."
+                                    : ", including " + Amounts.count(missed, "revision") + " from before the deletion.")
+                            + (loss.isLikelyIn(snapshot) ? "" : " I do not know how many of the deleted keys it has."),
+                    BotCommand.restore(snapshot),
+                    Cure.Turn.INSTEAD);
+        });
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The data on a host is not that of a present member: it is of a removed one, of another cluster, or of
+/// another history of this one.
+
+public final class ForeignDataCause implements HostCause {
+    static final Pattern REMOVED =
+            Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
+    private static final Pattern MISMATCH = Pattern.compile("cluster ID mismatch");
+    private static final Pattern CONFLICT = Pattern.compile("entry \\d+ conflict with committed entry");
+
+    public static final Code FORKED = new Code(
+            "data-forked",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd panics with \"conflict with committed entry\", and there is no quorum.",
+            "Members with empty or old disks have served for a while, so the logs have different histories.",
+            "`recover cluster from X`, with the host that has the most data.");
+
+    public static final Code OF_REMOVED = new Code(
+            "data-of-removed-member",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd exits with \"the member has been permanently removed from the cluster\".",
+            "The host still has the data of a member that was removed. Its id never comes back.",
+            "Set the data aside, and add the host as a new member.");
+    private static final Code OF_OTHER = new Code(
+            "cluster-id-mismatch",
+            Layer.DATA,
+            Severity.WARNING,
+            "A member never joins, and the logs say \"cluster ID mismatch\".",
+            "Its data is of another cluster.",
+            "Replace the member, if nobody needs that data.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(OF_REMOVED, OF_OTHER, FORKED);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.quorum().isPresent()
+                ? detectWithQuorum(host)
+                : detectWithoutQuorum(host).or(() -> detectForkedLog(host));
+    }
+
+    /// Either history may be the one to keep. `QuorumLoss` compares them.
+    private static Optional<Finding> detectForkedLog(ObservedHost host) {
+        return host.lastStart()
+                .find(CONFLICT)
+                .filter(line -> host.isMember() && DamagedDataCause.isAboutPresentFiles(line, host))
+                .map(line -> new DataLossCures(host)
+                        .addCures(FORKED.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address()
+                                                + " because its log has another history than another member's.")
+                                .shownBy(line.toEvidence())));
+    }
+
+    /// The last member list tells, and so does etcd's own complaint.
+    private static Optional<Finding> detectWithoutQuorum(ObservedHost host) {
+        var isRemoved = host.findDataDefect().equals(Optional.of(StartSafety.Defect.REMOVED))
+                || host.lastStart()
+                        .find(REMOVED)
+                        .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
+                        .isPresent();
+        return host.data()
+                .flatMap(DataDirectory::wal)
+                .filter(_ -> isRemoved && host.isMember())
+                .map(log -> removedMemberFinding(host, log));
+    }
+
+    private static Optional<Finding> detectWithQuorum(ObservedHost host) {
+        return host.quorum()
+                .flatMap(clear -> host.data().flatMap(DataDirectory::wal).flatMap(log -> {
+                    if (!log.cluster().equals(clear.id())) {
+                        // DataLossDetector reports data that is the cluster's own, from before or after a restore.
+                        return host.member()
+                                .filter(_ -> DataLossCures.isSafeToStart(host))
+                                .map(_ -> otherClusterFinding(host, log, clear));
+                    }
+                    return clear.member(log.member()).isEmpty() && !isRetired(host)
+                            ? Optional.of(removedMemberFinding(host, log))
+                            : Optional.empty();
+                }));
+    }
+
+    /// Nothing is wrong with a host that was taken out and stays down.
+    private static boolean isRetired(ObservedHost host) {
+        return !host.isMember() && !host.hasUnit(unit -> !unit.masked() && (!unit.stopped() || unit.startsAtBoot()));
+    }
+
+    private static Finding otherClusterFinding(ObservedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
+
+        return new DataLossCures(host)
+                .addCures(OF_OTHER.on(
+                                host.address(), host.address() + " cannot join because its data is of another cluster.")
+                        .curedBy(adviseSetAside(host, clear))
+                        .shownBy(host.evidence("Its log is of cluster " + log.cluster()
+                                + ". The healthy members are cluster " + clear.id() + "."))
+                        .shownBy(host.lastStart().findEvidence(MISMATCH)));
+    }
+
+    /// A plan gives up only data that the cluster is known to have too. About any other a person decides.
+    private static List<Cure> adviseSetAside(ObservedHost host, ClusterHealth.Clear clear) {
+        return host
+                .unit()
+                .filter(_ -> !Stray.isCovered(host.seen(), clear, host.address()))
+                .<Cure>map(unit -> new Cure.ByHand(
+                        "Find out whose data that is. If nobody needs it on " + host.address()
+                                + ", set it aside. This deletes nothing.",
+                        unit.stopCommand(),
+                        SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow())
+                                .moveAside("foreign")))
+                .stream()
+                .toList();
+    }
+
+    private static Finding removedMemberFinding(ObservedHost host, HostView.WalIdentity log) {
+        var finding = OF_REMOVED
+                .on(
+                        host.address(),
+                        host.address() + " holds the data of member " + log.member()
+                                + ", which was removed from the cluster.")
+                .shownBy(host.lastStart().findEvidence(REMOVED));
+        if (host.isMember() || !DataLossCures.isSafeToStart(host)) {
+            return new DataLossCures(host).addCures(finding);
+        }
+        return finding.meaning("A removed member never comes back, however often etcd is started.")
+                .curedBy(host.unit().map(unit -> adviseRejoin(host, unit)).orElse(List.of()));
+    }
+
+    private static List<Cure> adviseRejoin(ObservedHost host, UnitFacts unit) {
+        var focus = SetAsideData.focusOn(host.address(), unit, host.data().orElseThrow());
+        var name = unit.memberName().matches("[\\w.-]{1,64}")
+                ? unit.memberName()
+                : host.address().value();
+        return List.of(
+                new Cure.ByHand(
+                        "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.",
+                        unit.stopCommand(),
+                        focus.moveAside("removed")),
+                new Cure.Command("If the host is to be a member again, add it.", BotCommand.add(name, host.address())));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
+public final class InconsistencyDetector implements Detector {
+    public static final Code DIFFERS = new Code(
+            "data-differs",
+            Layer.DATA,
+            Severity.CRITICAL,
+            "Clients get different answers from different members, or the alarm CORRUPT is raised.",
+            "The members' data is not the same.",
+            "`replace member X` for the one that differs from the majority, unless it has more. Without a majority,"
+                    + " `recover cluster from X`.");
+    static final Code ALARM = new Code(
+            "corrupt-alarm",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "`etcdserver: corrupt cluster`",
+            "The alarm CORRUPT is still raised.",
+            "Disarm it once all members hold the same data.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DIFFERS, ALARM);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of();
+        }
+        var comparison = DataComparison.of(seen, clear);
+        if (comparison instanceof DataComparison.Different different) {
+            return List.of(differenceFinding(seen, clear, different));
+        }
+        return clear.isCorrupt() ? List.of(corruptAlarmFinding(seen, clear, comparison)) : List.of();
+    }
+
+    private static Finding differenceFinding(
+            ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
+        var odd = different.odd();
+        var finding = odd.isEmpty()
+                ? DIFFERS.inCluster("The voters hold different data, and no majority agrees.")
+                : DIFFERS.on(
+                        new Address(odd.getFirst().where()),
+                        odd.stream().map(Member::where).collect(Collectors.joining(" and "))
+                                + Amounts.plural(odd.size(), " holds", " hold") + " different data from the majority.");
+        var split = SplitBrain.detect(seen);
+        return finding.shownBy(split.map(sides -> SplitClusterDetector.describeSides(sides, seen))
+                        .orElseGet(() -> different.groups().stream()
+                                .map(group -> Clue.read(seen.at(), group.words()))
+                                .toList()))
+                .meaning((clear.isCorrupt()
+                                ? "etcd has raised the alarm CORRUPT and refuses all requests."
+                                : "Clients get different answers from different members.")
+                        + different
+                                .furthest()
+                                .filter(most -> odd.containsAll(most.members()))
+                                .map(most -> " " + most.where() + " has more.")
+                                .orElse(""))
+                .curedBy(split.map(sides -> List.of(SplitClusterDetector.askWhichToKeep(sides, seen)))
+                        .orElseGet(() -> different.remedy().cures()));
+    }
+
+    /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
+
+    private static Finding corruptAlarmFinding(
+            ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
+        var finding = ALARM.inCluster("etcd has raised the alarm CORRUPT.")
+                .shownBy(clear.alarms().stream()
+                        .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
+                        .map(alarm -> Clue.read(
+                                seen.at(),
+                                "alarm CORRUPT for "
+                                        + clear.member(alarm.member())
+                                                .map(Member::where)
+                                                .orElse("member " + alarm.member())))
+                        .toList());
+        return comparison instanceof DataComparison.Equal equal
+                        && equal.unhashed().isEmpty()
+                ? finding.meaning("etcd refuses writes, although " + equal.words() + ".")
+                        .curedBy(new Cure.ByHand("Clear the alarm, on the host of any member:", "etcdctl alarm disarm"))
+                : finding.meaning("etcd refuses writes. I could not compare the members' data, so leave the alarm"
+                                + " raised.")
+                        .curedBy(new Cure.Command("Have the data compared again:", BotCommand.HEALTH));
+    }
+}

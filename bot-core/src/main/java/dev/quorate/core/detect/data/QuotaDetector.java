@@ -1,0 +1,239 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A database at or near its quota, and what fills it.
+public final class QuotaDetector implements Detector {
+    public static final Code EXCEEDED = new Code(
+            "quota-exceeded",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
+            "A database has reached its quota.",
+            "`free space`. If live keys fill the quota, `space` shows which.");
+    static final Code NEAR = new Code(
+            "quota-near",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "None yet.",
+            "A database has reached 80% of its quota.",
+            "`defragment cluster` if much of the file is free; otherwise `free space`, or raise the quota.");
+    static final Code UNCOMPACTED = new Code(
+            "never-compacted",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The database grows although the number of keys does not.",
+            "Nothing compacts the history of the keys.",
+            "Set `--auto-compaction-retention` on every member.");
+    static final Code FREE_PAGES = new Code(
+            "mostly-free-pages",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The database file is much larger than its data.",
+            "Compaction has freed pages, and only defragmentation shrinks the file.",
+            "None is needed, because etcd uses free pages again. `defragment cluster` gives the disk space back.");
+
+    private static final Cure FREE_SPACE = new Cure.Command(
+            "Compact, defragment one member at a time, and disarm the alarm if it is raised.", BotCommand.FREE_SPACE);
+    private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", BotCommand.DEFRAGMENT);
+
+    private static final double NEARLY = 0.8;
+    /// Writes stop at the quota, so a database this far beyond it has not grown there.
+    private static final double LOWERED = 1.5;
+
+    private static final long WORTH_FREEING = 100L << 20;
+
+    /// With this many revisions for each key, the history takes more room than the data.
+    private static final int LONG_HISTORY = 10;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EXCEEDED, NEAR, UNCOMPACTED, FREE_PAGES);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())
+                .max(Comparator.comparingDouble(Database::shareOfQuota).thenComparingLong(Database::bytes))
+                .map(fullest -> switch (seen.health()) {
+                    case ClusterHealth.Clear health ->
+                        health.healthyVoters().isEmpty() ? List.<Finding>of() : detectWithQuorum(fullest, health);
+                    case ClusterHealth.NoQuorum _ -> detectWithoutQuorum(fullest);
+                    case ClusterHealth.Blind _ -> List.<Finding>of();
+                })
+                .orElse(List.of());
+    }
+
+    /// A full database costs no quorum, and nothing can be freed without one.
+    private static List<Finding> detectWithoutQuorum(Database fullest) {
+        return detectNearQuota(fullest, FREE_SPACE).stream()
+                .map(found -> found.as(Severity.NOTE)
+                        .keeping(_ -> false)
+                        .meaning(found.meaning() + " When the quorum is back, ask " + BotCommand.FREE_SPACE + "."))
+                .toList();
+    }
+
+    private static List<Finding> detectWithQuorum(Database fullest, ClusterHealth.Clear health) {
+        // `defragment cluster` declines where no member can be spared.
+        var shrinking = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
+        var size = health.isFull()
+                ? Optional.of(exceededFinding(fullest))
+                : detectNearQuota(fullest, shrinking).or(() -> detectFreePages(fullest, shrinking));
+        var pressing = size.filter(Finding::matters).isPresent();
+        var history = detectNoCompaction(fullest, pressing);
+        // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
+        var lasting = history.map(Finding::cures).orElseGet(() -> List.of(adviseLargerQuota(fullest)));
+        return Stream.concat(
+                        size
+                                .map(found ->
+                                        pressing && fullest.shareOfQuota() <= LOWERED ? found.curedBy(lasting) : found)
+                                .stream(),
+                        history.stream())
+                .toList();
+    }
+
+    private record Database(ObservedMember member, EndpointView.Status status) {
+        long bytes() {
+            return status.dbBytes();
+        }
+
+        /// etcd before 3.4 does not say how much is in use.
+        long freeBytes() {
+            return status.dbInUseBytes() == 0 ? 0 : bytes() - status.dbInUseBytes();
+        }
+
+        /// The share of the quota; 0 if that is not known.
+        double shareOfQuota() {
+            return member.vitals()
+                    .quota()
+                    .map(quota -> bytes() / (double) quota)
+                    .orElse(0.0);
+        }
+
+        Clue toEvidence() {
+            return member.sampleEvidence("The database of " + member.host() + " has " + Amounts.bytes(bytes())
+                    + member.vitals()
+                            .quota()
+                            .map(quota -> ", and its quota is " + Amounts.bytes(quota))
+                            .orElse("")
+                    + ". " + Amounts.bytes(bytes() - freeBytes()) + " are in use.");
+        }
+    }
+
+    private static Finding exceededFinding(Database fullest) {
+        return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
+                .shownBy(fullest.toEvidence())
+                .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
+                .curedBy(fullest.shareOfQuota() > LOWERED ? adviseRaise(fullest) : List.of(FREE_SPACE));
+    }
+
+    /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so
+    /// a person has to accept the outage.
+    private static List<Cure> adviseRaise(Database fullest) {
+        var member = fullest.member();
+        var at = member.host();
+        var cures = new ArrayList<Cure>();
+        if (member.unit().filter(unit -> unit.quota() > fullest.bytes()).isEmpty()) {
+            cures.add(new Cure.ByHand("The quota of " + at + " was lowered below the size of its database. On " + at
+                    + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": "
+                    + member.locateSetting("quota-backend-bytes") + "."));
+        }
+        var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().failureTolerance() < 1;
+        member.unit()
+                .filter(_ -> cannotBeSpared)
+                .ifPresentOrElse(
+                        unit -> cures.addAll(List.of(
+                                new Cure.ByHand(
+                                        "No member can be spared, so reads fail too until " + at
+                                                + " is back. Stop etcd on " + at + ".",
+                                        unit.stopCommand()),
+                                new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)))),
+                        () -> cures.add(new Cure.Command(
+                                "Restart the member, so that it reads the larger quota.", BotCommand.restart(at))));
+        return cures;
+    }
+
+    private static Optional<Finding> detectNearQuota(Database fullest, Cure shrinking) {
+        if (fullest.shareOfQuota() < NEARLY) {
+            return Optional.empty();
+        }
+        return Optional.of(NEAR.inCluster("The database of " + fullest.member().host() + " has reached "
+                        + (int) (100 * fullest.shareOfQuota()) + "% of its quota.")
+                .shownBy(fullest.toEvidence())
+                .meaning("At 100% etcd refuses all writes.")
+                .curedBy(4 * fullest.freeBytes() > fullest.bytes() ? shrinking : FREE_SPACE));
+    }
+
+    private static Optional<Finding> detectFreePages(Database fullest, Cure shrinking) {
+        if (fullest.freeBytes() < WORTH_FREEING || 2 * fullest.freeBytes() < fullest.bytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(FREE_PAGES
+                .inCluster("The database of " + fullest.member().host() + " is mostly free pages.")
+                .shownBy(fullest.toEvidence())
+                .meaning("That does no harm: etcd uses them again. Defragment only if you need the disk space.")
+                .curedBy(shrinking));
+    }
+
+    private static Optional<Finding> detectNoCompaction(Database fullest, boolean pressing) {
+        var member = fullest.member();
+        var compacted = member.latestValue(Metric.COMPACTED);
+        var keys = member.latestValue(Metric.KEYS);
+        if (compacted.isEmpty()
+                || keys.isEmpty()
+                || (!pressing && fullest.shareOfQuota() < 0.25)
+                || CompactionAdvice.findRetention(member.seen()).isPresent()) {
+            return Optional.empty();
+        }
+        var never = compacted.get() <= 0;
+        var kept = member.latestValue(Metric.REVISION).orElse(0L) - Math.max(1, compacted.get());
+        // Kubernetes compacts from outside, and no setting of etcd shows that.
+        var kubernetes = MemberDatabase.servesKubernetes(member.seen()).orElse(false);
+        if (never ? kept <= keys.get() : kubernetes || kept < LONG_HISTORY * keys.get()) {
+            return Optional.empty();
+        }
+        return Optional.of(UNCOMPACTED
+                .inCluster(
+                        never
+                                ? "The history of the keys was never compacted."
+                                : "The history of the keys was last compacted " + Formats.thousands(kept)
+                                        + " revisions ago.")
+                .as(pressing ? Severity.WARNING : Severity.NOTE)
+                .shownBy(member.sampleEvidence("etcd keeps " + Formats.thousands(kept) + " revisions of "
+                        + Formats.thousands(keys.get()) + Amounts.plural(keys.get(), " key.", " keys.")))
+                .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
+                .curedBy(new Cure.ByHand(
+                        kubernetes
+                                ? "kube-apiserver should compact every 5 minutes. See that its"
+                                        + " --etcd-compaction-interval is not 0."
+                                : CompactionAdvice.adviseAutoCompaction(member))));
+    }
+
+    private static Cure adviseLargerQuota(Database fullest) {
+        return new Cure.ByHand("If that frees too little, `space` shows what fills the database. Delete keys, or raise "
+                + fullest.member().locateSetting("quota-backend-bytes")
+                + " on every member and restart one after the other.");
+    }
+}

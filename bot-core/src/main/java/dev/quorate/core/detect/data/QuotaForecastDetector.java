@@ -1,0 +1,118 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// A database that keeps growing towards its quota. It takes the watch's history.
+
+public final class QuotaForecastDetector implements Detector {
+
+    static final Code SOON = new Code(
+            "quota-soon",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "None yet.",
+            "The database has grown steadily, and will reach its quota within days.",
+            "`space` shows what fills it.");
+
+    private static final Duration SHORTEST = Duration.ofMinutes(5);
+    private static final Duration WORTH_A_NOTE = Duration.ofDays(30);
+    private static final Duration WORTH_A_WARNING = Duration.ofDays(3);
+    /// A database grows for a while after each defragmentation, so a short history warns only of a near end.
+    private static final int TIMES_THE_HISTORY = 12;
+
+    private static final int PARTS = 3;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SOON);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+                || !clear.alarms().isEmpty()) {
+            return List.of();
+        }
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> forecast(member).stream())
+                .filter(forecast -> forecast.left().compareTo(WORTH_A_NOTE) <= 0)
+                .min(Comparator.comparing(Trend::left))
+                .map(QuotaForecastDetector::toFinding)
+                .stream()
+                .toList();
+    }
+
+    private record Trend(ObservedMember member, Past.Point first, Past.Point last, long quota, Duration left) {}
+
+    /// One large import is no trend: each third of the history must have grown, and the slowest one counts.
+    private static Optional<Trend> forecast(ObservedMember member) {
+        var course = member.seen().exam().past().members().get(member.host());
+        var quota = member.vitals().quota();
+        var size = member.status().map(EndpointView.Status::dbBytes);
+        if (course == null || quota.isEmpty() || size.isEmpty()) {
+            return Optional.empty();
+        }
+        var points = pointsSinceShrink(course.sizes());
+        if (points.size() <= PARTS
+                || points.getLast().second() - points.getFirst().second() < SHORTEST.toSeconds()
+                || size.get() < points.getLast().dbBytes()) {
+            return Optional.empty();
+        }
+        var slowest = Double.MAX_VALUE;
+        for (var part = 0; part < PARTS; part++) {
+            var from = points.get((points.size() - 1) * part / PARTS);
+            var to = points.get((points.size() - 1) * (part + 1) / PARTS);
+            slowest = Math.min(
+                    slowest, (to.dbBytes() - from.dbBytes()) / (double) Math.max(1, to.second() - from.second()));
+        }
+        return slowest <= 0
+                ? Optional.empty()
+                : Optional.of(new Trend(
+                        member, points.getFirst(), points.getLast(), quota.get(), Duration.ofSeconds((long)
+                                (Math.max(0, quota.get() - size.get()) / slowest))));
+    }
+
+    private static List<Past.Point> pointsSinceShrink(List<Past.Point> points) {
+        var from = Math.max(0, points.size() - 1);
+        while (from > 0 && points.get(from - 1).dbBytes() <= points.get(from).dbBytes()) {
+            from--;
+        }
+        return points.subList(from, points.size());
+    }
+
+    private static Finding toFinding(Trend trend) {
+        var history = Duration.between(trend.first().at(), trend.last().at());
+        var presses = trend.left().compareTo(WORTH_A_WARNING) <= 0
+                && trend.left().compareTo(history.multipliedBy(TIMES_THE_HISTORY)) <= 0;
+        return SOON.inCluster("At this rate the quota is reached in "
+                        + Amounts.roughly(Collections.max(List.of(trend.left(), Duration.ofMinutes(2)))) + ".")
+                .as(presses ? Severity.WARNING : Severity.NOTE)
+                .shownBy(Clue.read(
+                        trend.last().at(),
+                        "The database of " + trend.member().host() + " grew from "
+                                + Amounts.bytes(trend.first().dbBytes()) + " to "
+                                + Amounts.bytes(trend.last().dbBytes()) + " in " + Amounts.roughly(history)
+                                + ". Its quota is "
+                                + Amounts.bytes(trend.quota()) + "."))
+                .meaning("At the quota etcd refuses all writes.")
+                .curedBy(new Cure.Command("See what fills it.", BotCommand.SPACE));
+    }
+}

@@ -1,0 +1,89 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Chooses what a cluster without quorum is rebuilt from: the furthest data on a host, or a snapshot that has more.
+public record RebuildSource(ClusterState seen) {
+    /// The hosts that cannot take part as they are.
+    public List<Address> absentHosts() {
+        return seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> AbsentHostCures.isAway(host, seen) || isDismantled(host))
+                .toList();
+    }
+
+    /// The hosts that a recovery or a restore must be told to leave out.
+    private List<Address> unreachableHosts() {
+        return absentHosts().stream()
+                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .toList();
+    }
+
+    /// Whether the host answers, has a member's endpoint, and has nothing any more that could start etcd.
+    private boolean isDismantled(Address host) {
+        return seen.facts(host)
+                        .filter(facts -> facts.owner() instanceof HostView.Nobody)
+                        .isPresent()
+                && seen.voterHosts().contains(host);
+    }
+
+    /// Returns the host with the furthest data. A recovery is refused while any host has more, also one whose log is
+    /// damaged. Data that could not be read comes last, and among equals a voter comes first.
+    public Optional<Address> bestSurvivor() {
+        return rankSurvivors().stream().findFirst();
+    }
+
+    /// The furthest first.
+    public List<Address> rankSurvivors() {
+        var away = absentHosts();
+        var hosts = Stream.concat(seen.voterHosts().stream().sorted(), seen.addresses().stream())
+                .distinct()
+                .filter(host -> !seen.isRetired(host) && !away.contains(host) && mayHaveData(host))
+                .toList();
+        return Copy.furthestFirst(hosts, host -> Copy.on(host, seen));
+    }
+
+    private boolean mayHaveData(Address host) {
+        return Copy.on(host, seen)
+                .map(copy -> !copy.isEmpty() || isNeverWritten())
+                .orElseGet(() -> seen.data(host)
+                        .filter(data -> data.wal().isPresent() && !data.damaged())
+                        .isPresent());
+    }
+
+    private boolean isNeverWritten() {
+        return seen.lineage().reached() <= 1
+                && seen.catalog().all().stream().allMatch(snapshot -> snapshot.revision() <= 1);
+    }
+
+    /// Returns the snapshot to restore: the furthest one, if it has more than every host.
+    public Optional<Snapshot> findBetterSnapshot(Optional<Address> survivor) {
+        return survivor.isEmpty()
+                ? seen.catalog().bestToRestore()
+                : survivor.flatMap(host -> Copy.on(host, seen))
+                        .flatMap(copy -> new KeptCopies(seen)
+                                .snapshotsAheadOf(copy).stream().findFirst());
+    }
+
+    public BotCommand recoverCommand(Address survivor) {
+        return BotCommand.recover(survivor).losing(unreachableHosts());
+    }
+
+    public BotCommand restoreCommand(Snapshot snapshot) {
+        var catalog = seen.catalog();
+        return (catalog.latest().filter(catalog::isOnDisk).equals(Optional.of(snapshot))
+                        ? BotCommand.RESTORE_LATEST
+                        : BotCommand.restore(snapshot))
+                .losing(unreachableHosts());
+    }
+}

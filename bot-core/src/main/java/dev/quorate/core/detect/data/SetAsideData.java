@@ -1,0 +1,83 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.finding.Cure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Data that a plan has set aside, and that has more than anything else from which the cluster could be rebuilt.
+///
+/// Only the revision of such a directory is known, and a high revision may be of another history. So this offers only
+/// a recovery's copy of its survivor and the last data of a host, and neither if a restore has come since.
+public record SetAsideData(ClusterState seen) {
+    private static final String OF_A_PLAN = "quorate-";
+    private static final String BACKUP = "-copy";
+
+    /// Returns how to recover from a directory that is ahead of `best`, or else the `usual` cures, which use `best`.
+    public List<Cure> adviseIfAhead(Copy best, List<Cure> usual) {
+        var ahead = candidates()
+                .filter(aside -> Copy.of(aside, seen.lineage()).isAheadOf(best))
+                .toList();
+        return Copy.furthestFirst(ahead, aside -> Optional.of(Copy.of(aside, seen.lineage()))).stream()
+                .flatMap(
+                        aside -> seen
+                                .unit(aside.host())
+                                .filter(unit -> !unit.masked())
+                                .map(unit -> adviseRecovery(aside, unit))
+                                .stream())
+                .findFirst()
+                .orElse(usual);
+    }
+
+    /// Returns what has the commands that set a member's data aside, and that put it back.
+    public static HostFocus focusOn(Address host, HostView.UnitFacts unit, HostView.DataDirectory data) {
+        return new HostFocus(host, unit.name(), data.path(), unit.walDirectory().orElse(""));
+    }
+
+    /// The directories that could be offered.
+    public Stream<AsideCopy> candidates() {
+        return seen.aside().stream().filter(this::isOfThisHistory);
+    }
+
+    /// A plan's suffixes sort by time.
+    private boolean isOfThisHistory(AsideCopy aside) {
+        var suffix = suffixOf(aside);
+        return suffix.startsWith(OF_A_PLAN)
+                && (suffix.endsWith(BACKUP)
+                        || seen.host(aside.host()).flatMap(Lineage::logOn).isEmpty())
+                && seen.lineage().setAside().keySet().stream()
+                        .allMatch(restore -> suffix.compareTo(restore) > 0 && !suffix.startsWith(restore));
+    }
+
+    private List<Cure> adviseRecovery(AsideCopy aside, HostView.UnitFacts unit) {
+        var host = aside.host();
+        var data = seen.data(host).orElseThrow();
+        var focus = focusOn(host, unit, data);
+        var lines = new ArrayList<>(List.of(unit.stopCommand()));
+        if (data.hasMember()) {
+            lines.add(focus.moveAside("older"));
+        }
+        lines.add(focus.moveBackCommand(suffixOf(aside)));
+        return List.of(
+                new Cure.ByHand(
+                        aside.path() + " on " + host + " has revision " + aside.revision()
+                                + ", more than any member or snapshot. Put it back there, and do not start etcd. This"
+                                + " deletes nothing.",
+                        lines),
+                new Cure.Command(
+                        "Then rebuild the cluster from it. Writes that it lacks will be lost.",
+                        new RebuildSource(seen).recoverCommand(host)));
+    }
+
+    private static String suffixOf(AsideCopy aside) {
+        return aside.path().substring(aside.path().lastIndexOf('.') + 1);
+    }
+}

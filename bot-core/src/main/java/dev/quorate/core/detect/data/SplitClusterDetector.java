@@ -1,0 +1,170 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The hosts form more than one cluster.
+public final class SplitClusterDetector implements Detector {
+
+    static final Code ALONE = new Code(
+            "cluster-of-its-own",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "One member is healthy, lists only itself, and has other keys.",
+            "A snapshot was restored on that host alone, or it was started with force-new-cluster or without data.",
+            "`replace member X`, unless it has more data than the others.");
+
+    public static final Code SPLIT = new Code(
+            "split-cluster",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "Clients get different data from different endpoints.",
+            "The cluster has split in two, or an endpoint belongs to another cluster.",
+            "Choose the side to keep, then `recover cluster from X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(ALONE, SPLIT);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear) {
+            return List.of();
+        }
+        return SplitBrain.detect(seen)
+                .map(split -> Stray.in(seen)
+                        .map(stray -> loneMemberFinding(stray, split, seen))
+                        .orElseGet(() -> splitFinding(split, seen)))
+                .stream()
+                .toList();
+    }
+
+    private static Finding loneMemberFinding(Stray stray, SplitBrain split, ClusterState seen) {
+        var at = stray.host();
+        var finding = ALONE.on(at, at + " runs a cluster of its own, and the others miss it.")
+                .shownBy(
+                        Clue.read(
+                                seen.at(),
+                                at + " lists only itself, in cluster "
+                                        + stray.view().status().clusterId() + ". The others have a quorum in cluster "
+                                        + stray.health().id() + "."),
+                        Clue.read(seen.at(), stray.words()));
+        var meaning = (stray.isForced()
+                        ? "It was started with force-new-cluster."
+                        : "A snapshot was restored there alone, or it began anew without its data.")
+                + " Clients of " + at + " see other data than the rest.";
+        if (stray.canRejoin() && stray.lacksItsDisk()) {
+            return finding.meaning(
+                            "Its data disk is not mounted, so etcd began anew in the folder below. What clients wrote"
+                                    + " there will not be in the cluster.")
+                    .curedBy(new Cure.Command("Mount the disk, and start etcd from it:", BotCommand.mountDisk(at)));
+        }
+        if (stray.canRejoin() && seen.unit(at).isPresent()) {
+            return finding.meaning(meaning + " What they wrote there will not be in the cluster.")
+                    .curedBy(new Cure.Command(
+                            "Unless somebody did that on purpose, let it rejoin. Its data is set aside:",
+                            BotCommand.replace(at)));
+        }
+        var decide = stray.isAhead()
+                || stray.isOnRecord()
+                || new Copies(stray.rest(), stray.health()).lost().isPresent();
+        return finding.meaning(meaning
+                        + (decide
+                                ? " Its data may be the one to keep, so I will not replace it."
+                                : " Either side may have writes that the other lacks."))
+                .curedBy(askWhichToKeep(split, seen));
+    }
+
+    private static Finding splitFinding(SplitBrain split, ClusterState seen) {
+        var finding = SPLIT.inCluster("The hosts form " + split.sides().size() + " different clusters.")
+                .shownBy(describeSides(split, seen));
+        var serving = split.sides().stream().filter(SplitBrain.Side::isServing).toList();
+        var idle = split.sides().stream()
+                .filter(side -> !side.isServing())
+                .flatMap(side -> side.answers().stream())
+                .toList();
+        if (serving.size() == 1) {
+            return finding.meaning("Only " + serving.getFirst().joinHosts()
+                            + " can take writes. The rest may still have data that the cluster lacks.")
+                    .curedBy(adviseStop(idle, seen));
+        }
+        var lineage = seen.lineage();
+        var outdated = idle.stream()
+                .filter(view -> lineage.current()
+                        .filter(id -> lineage.supersedes(id, view.status().clusterId()))
+                        .isPresent())
+                .toList();
+        if (!outdated.isEmpty() && serving.isEmpty()) {
+            return finding.meaning("No side takes writes. The id on " + listHosts(outdated)
+                            + " is one that the cluster had before a restore.")
+                    .curedBy(adviseStop(outdated, seen));
+        }
+        return finding.meaning(
+                        "That happens when etcd first starts before its member list is set, and after a restore or a"
+                            + " force-new-cluster on some hosts. Each side may have writes that the others lack, and"
+                            + " etcd cannot merge them. If an endpoint belongs to another cluster, only correct my"
+                            + " configuration.")
+                .curedBy(askWhichToKeep(split, seen));
+    }
+
+    static List<Clue> describeSides(SplitBrain split, ClusterState seen) {
+        return split.sides().stream()
+                .map(side -> Clue.read(seen.at(), side.describe(seen)))
+                .toList();
+    }
+
+    /// Suggests the furthest side. A higher revision does not make its data the right one, so people must answer.
+    static Cure askWhichToKeep(SplitBrain split, ClusterState seen) {
+        var resort = new RebuildSource(seen);
+        var first = split.sidesWorthKeeping().getFirst();
+        var others = split.sidesWorthKeeping().stream()
+                .skip(1)
+                .<Cure>map(side -> new Cure.Command(
+                        "You can keep the data of " + side.joinHosts() + " instead.",
+                        resort.recoverCommand(side.source())))
+                .toList();
+        return new Cure.Choice(
+                (split.sides().stream().anyMatch(SplitBrain.Side::isServing)
+                                ? "To see a side's keys, run `etcdctl get '' --prefix --keys-only` on its host.\n"
+                                : "")
+                        + "Do you want to keep the data of " + first.joinHosts() + "?",
+                List.of(new Cure.Command(
+                        "I back up every side, and rebuild the cluster from that one.",
+                        resort.recoverCommand(first.source()))),
+                others.isEmpty()
+                        ? List.of(new Cure.ByHand(
+                                "I see no data on any other side. Delete nothing, and look for a snapshot."))
+                        : others);
+    }
+
+    private static Cure adviseStop(List<EndpointView.Answered> side, ClusterState seen) {
+        return new Cure.ByHand(
+                "Stop etcd on " + listHosts(side) + ", and delete nothing. Then ask " + BotCommand.DIAGNOSE
+                        + ": I compare the data.",
+                side.stream()
+                        .flatMap(view -> seen.unit(view.endpoint().address()).stream())
+                        .map(HostView.UnitFacts::stopCommand)
+                        .distinct()
+                        .toList());
+    }
+
+    private static String listHosts(List<EndpointView.Answered> side) {
+        return side.stream().map(view -> view.endpoint().host()).collect(Collectors.joining(" and "));
+    }
+}

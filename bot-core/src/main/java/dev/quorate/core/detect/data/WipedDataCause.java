@@ -1,0 +1,132 @@
+package dev.quorate.core.detect.data;
+
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A member that has run before has lost its data, or has an older copy of it. It cannot come back under its id,
+/// because it has forgotten what it acknowledged.
+
+public final class WipedDataCause implements HostCause {
+    private static final Pattern REFUSED = Pattern.compile(
+            "has already been bootstrapped|previously registered with discovery|discovery: (cluster is full|found"
+                    + " duplicate)");
+    private static final Pattern FORGOT =
+            Pattern.compile("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
+
+    private static final Pattern ELSEWHERE = Pattern.compile("(data|wal)-dir|(DATA|WAL)_DIR|config-file|^/");
+
+    /// A log that was just bootstrapped has one entry for each member.
+    private static final int FOUNDING_ENTRIES = 9;
+
+    private static final Code WIPED = new Code(
+            "data-wiped",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
+            "The member's data directory was emptied.",
+            "Replace the member.");
+    private static final Code OLDER = new Code(
+            "data-rolled-back",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd panics with \"tocommit is out of range\" after a disk or a VM was restored.",
+            "The member has an older copy of its data.",
+            "Replace the member.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(WIPED, OLDER);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        if (!host.isMember()
+                || host.member()
+                        .filter(member -> !member.started() && !RefoundedCluster.wasNotAdded(member, host.seen()))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        return detectEmptyDirectory(host)
+                .or(() -> detectShortLog(host))
+                .or(() -> detectDefect(host))
+                .map(new DataLossCures(host)::addCures);
+    }
+
+    private static Optional<String> findSetAsideName(DataDirectory data) {
+        return data.entries().stream()
+                .filter(name -> name.matches("member[._-][\\w.-]{1,100}"))
+                .reduce((_, later) -> later);
+    }
+
+    /// A log whose first bytes are damaged tells no identity either, but its files are there.
+    private static Optional<Finding> detectEmptyDirectory(ObservedHost host) {
+        var hasLogFiles = host.files().stream().anyMatch(file -> file.path().endsWith(".wal"));
+        return host.data()
+                .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !host.isHeldByPlan() && !mayUseOtherFiles(host))
+                .map(data -> WIPED.on(
+                                host.address(), "etcd is down on " + host.address() + " because its data is gone.")
+                        .shownBy(host.evidence(data.path()
+                                + (data.exists() ? " holds no write-ahead log." : " does not exist.")
+                                + findSetAsideName(data)
+                                        .map(name -> " Somebody has set " + name + " aside there.")
+                                        .orElse("")))
+                        .shownBy(host.lastStart().findEvidence(REFUSED)));
+    }
+
+    /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
+    /// if the files were deleted: stopping it would lose them.
+    private static boolean mayUseOtherFiles(ObservedHost host) {
+        return host.symptoms().scriptFlags().stream().anyMatch(ELSEWHERE.asPredicate())
+                || host.endpoints().anyMatch(EndpointView.Answered.class::isInstance)
+                || (host.hasUnit(UnitFacts::running) && host.lastStart().lines().isEmpty());
+    }
+
+    private static Optional<Finding> detectShortLog(ObservedHost host) {
+        return host.lastStart()
+                .find(FORGOT)
+                .filter(line -> DamagedDataCause.isAboutPresentFiles(line, host))
+                .map(line -> (Long.parseLong(line.group(1)) <= FOUNDING_ENTRIES
+                                ? WIPED.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address()
+                                                + " because its data is gone: it began anew with an empty log.")
+                                : OLDER.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address() + " because its data is an older copy."))
+                        .shownBy(line.toEvidence()));
+    }
+
+    /// etcd need not have complained: it may be stopped, or wait for a quorum. Data that the cluster lacks is no
+    /// such case, however it got there.
+    private static Optional<Finding> detectDefect(ObservedHost host) {
+        var at = host.address();
+        var data = Copy.on(at, host.seen()).map(copy -> host.evidence("Its data has " + copy.words() + ".")).stream()
+                .toList();
+        return host.findDataDefect()
+                .filter(_ -> host.compareData().filter(Copies::isUnique).isEmpty())
+                .flatMap(defect -> switch (defect) {
+                    case EMPTY ->
+                        Optional.of(WIPED.on(
+                                at, "The data of " + at + " is gone: etcd began anew there with an empty log."));
+                    case COPIED ->
+                        Optional.of(OLDER.on(
+                                at,
+                                "The data of " + at
+                                        + " is a copy, and may lack writes that the member has acknowledged."));
+                    case REMOVED -> Optional.empty();
+                })
+                .map(finding -> finding.shownBy(data).shownBy(host.lastStart().findEvidence(ForeignDataCause.REMOVED)));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The cures for a member whose host does not answer. No observation can tell a host that is off from one that is
+/// gone for good, so a person is asked.
+public final class AbsentHostCures {
+    private AbsentHostCures() {}
+
+    public static String askIfReturning(List<Address> hosts) {
+        return Amounts.plural(hosts.size(), "Is ", "Is one of ") + Formats.joinWithAnd(hosts) + " coming back?";
+    }
+
+    /// etcd starts by itself on a host that comes back, and no gate is asked. So the members that could then outvote
+    /// or overwrite the data are stopped first.
+    public static List<Cure> adviseBringBack(List<Address> hosts, ClusterState seen) {
+        var stops = seen.voterHosts().stream()
+                .distinct()
+                .sorted()
+                .filter(host -> hasLostWrites(host, seen))
+                .flatMap(host -> seen
+                        .unit(host)
+                        .filter(unit -> !unit.stopped())
+                        .<Cure>map(unit -> new Cure.ByHand(
+                                "Stop etcd on " + host + " before you bring back " + Formats.joinWithAnd(hosts)
+                                        + ". The data on " + host
+                                        + " is missing or old, and that member could outvote one that has more.",
+                                unit.stopCommand()))
+                        .stream());
+        var check = new Cure.ByHand("Check the power and the network of " + Formats.joinWithAnd(hosts)
+                + ", as in the console of the hypervisor or cloud. If a host has a new address, put"
+                + " that into `endpoints` in my configuration.");
+        return Stream.concat(stops, Stream.of(check)).toList();
+    }
+
+    /// Beside a quorum that has all data, a member without data outvotes nobody.
+    private static boolean hasLostWrites(Address host, ClusterState seen) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear -> new Copies(seen, clear).lost().isPresent();
+            case ClusterHealth.NoQuorum _ ->
+                seen.data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
+                        || new StartSafety(seen, StartRequest.toRejoin(host, seen))
+                                .defect()
+                                .isPresent();
+            case ClusterHealth.Blind _ -> false;
+        };
+    }
+
+    /// There is no choice without a quorum, where `QuorumLoss` asks, or if the member lives or its data was seen at
+    /// another address.
+    public static List<Cure> advise(Address host, ClusterState seen) {
+        var back = adviseBringBack(List.of(host), seen);
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.members().stream()
+                        .filter(member -> member.address().equals(host) && isGone(member, clear, seen))
+                        .findFirst()
+                        .map(_ -> List.<Cure>of(new Cure.Choice(
+                                askIfReturning(List.of(host)), back, adviseGivingUp(host, clear, seen))))
+                        .orElse(back)
+                : back;
+    }
+
+    /// etcd adds no member while another voter is down.
+    private static List<Cure> adviseGivingUp(Address host, ClusterHealth.Clear clear, ClusterState seen) {
+        var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size()
+                && clear.learners().isEmpty();
+        var replacement = Spares.in(seen).stream()
+                .filter(_ -> isOnlyOne)
+                .limit(1)
+                .<Cure>map(
+                        spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)));
+        var removal = new Cure.Command("To go on with one member less, remove it.", BotCommand.remove(host));
+        return Stream.concat(replacement, Stream.of(removal)).toList();
+    }
+
+    private static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        return seen.answeringAs(member.id()).isEmpty()
+                && !member.id().equals(clear.leader())
+                && Whereabouts.of(seen, clear.id(), member).isEmpty();
+    }
+
+    /// Whether etcd answers there.
+    public static boolean isAnswering(Address host, ClusterState seen) {
+        return seen.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host));
+    }
+
+    /// Whether neither SSH nor etcd answers there.
+    public static boolean isAway(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Unreached gone
+                && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
+                && !isAnswering(host, seen);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.CertificateChain;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/// Formats numbers, foreign names and paths for a finding.
+public final class Formats {
+
+    private Formats() {}
+
+    public static String thousands(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    /// Returns `a and b and c`.
+    public static String joinWithAnd(List<?> items) {
+        return items.stream().map(Object::toString).collect(Collectors.joining(" and "));
+    }
+
+    /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
+    public static String printable(String name) {
+        return CertificateChain.sanitizeName(name);
+    }
+
+    /// Returns a path as one word of a shell command.
+    public static String shellWord(String path) {
+        return path.matches("[\\w./:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,104 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Words the cures that several causes on a host share, for the way that etcd is installed there.
+
+public record HostCures(ObservedHost host) {
+    public static final String DATA_IS_FINE =
+            "This is no fault of its data. A new member on this host would fail in the same way.";
+
+    /// Returns a repair by hand, and the start that follows it. A unit that restarts by itself would start as soon as
+    /// the repair is made, so it is stopped first unless that start is known to be harmless.
+    public List<Cure> repairByHand(String what, String... lines) {
+        var stop = host.unit().filter(unit -> !unit.stopped() && !mayStartByItself());
+        var first = stop.isPresent() ? "stop etcd, so that it cannot start before I have checked its data. Then " : "";
+        return Stream.concat(
+                        Stream.of(new Cure.ByHand(
+                                "On " + host.address() + ", " + first + what + ".",
+                                Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines))
+                                        .toList())),
+                        startAfterwards(stop.isPresent()).stream())
+                .toList();
+    }
+
+    /// Returns a repair of etcd's settings.
+    public List<Cure> editSettings(String what) {
+        return repairByHand(
+                what + " in " + settingsFiles()
+                        + (reloadCommands().length == 0 ? "" : ", and only then reload systemd"),
+                reloadCommands());
+    }
+
+    /// Returns a repair that overrides one setting of the unit with a drop-in.
+    public List<Cure> overrideUnit(UnitFacts unit, String what, String setting) {
+        return repairByHand(what, dropInCommands(unit, setting));
+    }
+
+    /// Returns the commands that write such a drop-in.
+    public static String[] dropInCommands(UnitFacts unit, String setting) {
+        var directory = "/etc/systemd/system/" + unit.name() + ".d";
+        var file = "zz-" + setting.substring(0, setting.indexOf('=')).toLowerCase(Locale.ROOT) + ".conf";
+        return new String[] {
+            "mkdir -p " + directory,
+            "printf '[Service]\\n" + setting + "\\n' > " + directory + "/" + file,
+            "systemctl daemon-reload"
+        };
+    }
+
+    public Cure startMember(String words) {
+        return new Cure.Command(words, BotCommand.start(host.address()));
+    }
+
+    /// Names the files that hold etcd's settings.
+    public String settingsFiles() {
+        return host.unit()
+                .map(unit -> unit.isPod()
+                        ? Container.MANIFEST
+                        : unit.configFile().map(HostView.ConfigFile::path).orElseGet(() -> listUnitFiles(unit)))
+                .orElse("etcd's settings");
+    }
+
+    /// kubelet notices a changed manifest by itself.
+    public String[] reloadCommands() {
+        return host.unit().filter(unit -> !unit.isPod()).stream()
+                .map(_ -> "systemctl daemon-reload")
+                .toArray(String[]::new);
+    }
+
+    private static String listUnitFiles(UnitFacts unit) {
+        return Stream.of(
+                        unit.environmentFiles().stream(),
+                        unit.dropIns().stream().map(HostView.DropIn::path),
+                        Stream.of(unit.fragmentPath()))
+                .flatMap(files -> files)
+                .collect(Collectors.joining(" or "));
+    }
+
+    private Optional<Cure> startAfterwards(boolean stoppedByHand) {
+        return host.unit()
+                .filter(_ -> host.isMember() && host.hasWal())
+                .map(_ -> startMember(
+                        stoppedByHand
+                                ? "When that is done, let me check the data and start etcd."
+                                : "Then start etcd, if it does not come back by itself."));
+    }
+
+    /// No gate stands before a start by systemd.
+    private boolean mayStartByItself() {
+        return new StartSafety(host.seen(), StartRequest.toRejoin(host.address(), host.seen())).verdict()
+                instanceof StartVerdict.Safe;
+    }
+}

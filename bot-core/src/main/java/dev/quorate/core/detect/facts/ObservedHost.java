@@ -1,0 +1,171 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostLookups;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.plan.Mask;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// One host that was reached in an observation, with the facts that the detectors of hosts and data need.
+public record ObservedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, StartLog lastStart) {
+
+    public static Stream<ObservedHost> all(ClusterState seen) {
+        var health = seen.health();
+        return seen.hosts().stream()
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .map(view -> new ObservedHost(seen, health, view, StartLog.ofLastStart(view, seen)));
+    }
+
+    public static Optional<ObservedHost> at(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached view
+                ? Optional.of(new ObservedHost(seen, seen.health(), view, StartLog.ofLastStart(view, seen)))
+                : Optional.empty();
+    }
+
+    public Address address() {
+        return view.address();
+    }
+
+    public Optional<UnitFacts> unit() {
+        return view.unit();
+    }
+
+    public Optional<DataDirectory> data() {
+        return view.facts().data();
+    }
+
+    public Symptoms symptoms() {
+        return view.facts().symptoms();
+    }
+
+    public Optional<HostExam> inspection() {
+        return seen.exam().of(address());
+    }
+
+    public List<HostExam.FileSystem> disks() {
+        return inspection().map(HostExam::disks).orElse(List.of());
+    }
+
+    public List<SizedFile> files() {
+        return inspection().map(HostExam::files).orElse(List.of());
+    }
+
+    public List<LogLine> log() {
+        return seen.exam().log(address());
+    }
+
+    public Optional<Version> etcdVersion() {
+        return view.facts().etcdVersion();
+    }
+
+    /// The time of the observation by the host's own clock, which dates its log.
+    public Instant hostTime() {
+        return seen.at().plus(view.facts().skew());
+    }
+
+    public boolean hasUnit(Predicate<UnitFacts> test) {
+        return unit().filter(test).isPresent();
+    }
+
+    /// Whether a run of the bot keeps etcd down here. Then the run says how to go on.
+    public boolean isHeldByPlan() {
+        return hasUnit(unit -> unit.masked() && Mask.isOurs(unit));
+    }
+
+    /// Whether etcd would have a quorum as soon as it runs here, as a lone member has.
+    public boolean couldServe() {
+        return quorum().isPresent() || seen.endpoints().size() == 1;
+    }
+
+    public HostLookups lookups() {
+        return inspection().map(HostExam::lookups).orElse(HostLookups.NONE);
+    }
+
+    public Optional<ClusterHealth.Clear> quorum() {
+        return health instanceof ClusterHealth.Clear clear ? Optional.of(clear) : Optional.empty();
+    }
+
+    /// The member at this address. Known only with a quorum.
+    public Optional<Member> member() {
+        return quorum().stream()
+                .flatMap(clear -> clear.members().stream())
+                .filter(member -> member.isAt(address()))
+                .findFirst();
+    }
+
+    /// Whether etcd should run here. If no member list is known, the configuration counts.
+    public boolean isMember() {
+        var members = seen.lastMemberList();
+        return members.isEmpty()
+                ? endpoints().findAny().isPresent()
+                : members.stream().anyMatch(member -> member.isAt(address()));
+    }
+
+    /// Whether its etcd takes part in a quorum.
+    public boolean isUp() {
+        return quorum().flatMap(clear -> member().filter(clear::healthy)).isPresent()
+                || endpoints()
+                        .anyMatch(view -> view instanceof EndpointView.Answered answered
+                                && answered.reading() instanceof EndpointView.Current);
+    }
+
+    public Stream<EndpointView> endpoints() {
+        return seen.endpoints().stream()
+                .filter(endpoint -> endpoint.endpoint().address().equals(address()));
+    }
+
+    public boolean hasWal() {
+        return data().flatMap(DataDirectory::wal).isPresent();
+    }
+
+    /// Whether a person stopped the unit. What its last start said may have been put right since.
+    public boolean isStopped() {
+        return hasUnit(unit -> unit.activeState().equals("inactive"));
+    }
+
+    /// How its data relates to that of the quorum, if there is one.
+    public Optional<Copies.Standing> compareData() {
+        return quorum().map(clear -> new Copies(seen, clear).standing(address()));
+    }
+
+    /// Why the gate would never let its data vote again.
+    public Optional<StartSafety.Defect> findDataDefect() {
+        return new StartSafety(seen, StartRequest.toRejoin(address(), seen)).defect();
+    }
+
+    /// The size of its database.
+    public Optional<Long> databaseBytes() {
+        return files().stream()
+                .filter(file -> file.path().endsWith("/member/snap/db"))
+                .map(SizedFile::bytes)
+                .findFirst();
+    }
+
+    public Clue evidence(String fact) {
+        return Clue.read(seen.at(), fact);
+    }
+
+    public String user() {
+        return unit().map(UnitFacts::user).filter(user -> !user.isEmpty()).orElse("root");
+    }
+}

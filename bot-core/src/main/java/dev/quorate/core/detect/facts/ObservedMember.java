@@ -1,0 +1,221 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.settings.SettingNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// One endpoint, with all that an observation knows of the member behind it.
+public record ObservedMember(ClusterState seen, ClusterHealth health, EndpointView view) {
+    /// A line of the log that is older tells nothing about now.
+    public static final Duration LATELY = Duration.ofMinutes(5);
+
+    public static List<ObservedMember> all(ClusterState seen) {
+        var health = seen.health();
+        return seen.endpoints().stream()
+                .map(view -> new ObservedMember(seen, health, view))
+                .toList();
+    }
+
+    public static Optional<ObservedMember> at(Address host, ClusterState seen) {
+        return all(seen).stream().filter(member -> member.host().equals(host)).findFirst();
+    }
+
+    /// Returns `a, b and c`.
+    public static String listHosts(List<ObservedMember> members) {
+        return Amounts.list(members.stream().map(ObservedMember::host).toList());
+    }
+
+    public Address host() {
+        return view.endpoint().address();
+    }
+
+    public List<ObservedMember> others() {
+        return seen.endpoints().stream()
+                .filter(other -> !other.equals(view))
+                .map(other -> new ObservedMember(seen, health, other))
+                .toList();
+    }
+
+    public Vitals vitals() {
+        return seen.exam().of(view.endpoint()).orElse(Vitals.NONE);
+    }
+
+    public Optional<HostView.UnitFacts> unit() {
+        return seen.unit(host());
+    }
+
+    public Optional<HostExam> inspection() {
+        return seen.exam().of(host());
+    }
+
+    public Optional<HostExam.EtcdProcess> process() {
+        return inspection().flatMap(HostExam::process);
+    }
+
+    public boolean hasUnit(Predicate<HostView.UnitFacts> test) {
+        return unit().filter(test).isPresent();
+    }
+
+    /// What a TLS handshake at its client port has shown.
+    public Optional<Contact.Tls> handshake() {
+        return vitals().clientPort() instanceof Contact.Tls tls ? Optional.of(tls) : Optional.empty();
+    }
+
+    public Optional<EndpointView.Silent> silence() {
+        return view instanceof EndpointView.Silent silent ? Optional.of(silent) : Optional.empty();
+    }
+
+    /// Returns the durations that were measured between the two samples.
+    public Optional<Histogram> recentTimes(Metric metric) {
+        return vitals().gained().map(gain -> gain.timesOf(metric));
+    }
+
+    /// Returns the durations that were measured since its start.
+    public Optional<Histogram> allTimes(Metric metric) {
+        return vitals().latest().map(sample -> sample.timesOf(metric));
+    }
+
+    public Optional<EndpointView.Status> status() {
+        return view instanceof EndpointView.Answered answered ? Optional.of(answered.status()) : Optional.empty();
+    }
+
+    public Optional<MemberId> id() {
+        return status().map(EndpointView.Status::memberId)
+                .or(() -> memberList().stream()
+                        .filter(member -> member.isAt(host()))
+                        .map(Member::id)
+                        .findFirst());
+    }
+
+    /// Without a quorum, the last list that is known.
+    public List<Member> memberList() {
+        return switch (health) {
+            case ClusterHealth.Clear clear -> clear.members();
+            case ClusterHealth.NoQuorum _ -> seen.lastMemberList();
+            case ClusterHealth.Blind _ -> List.of();
+        };
+    }
+
+    public boolean isAnswering() {
+        return view instanceof EndpointView.Answered;
+    }
+
+    /// Whether it has just read through the quorum.
+    public boolean isServing() {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    public boolean isSilent(EndpointView.Silence kind) {
+        return view instanceof EndpointView.Silent silent && silent.kind() == kind;
+    }
+
+    /// Whether its process lives, though it may be too slow to answer.
+    public boolean isRunning() {
+        return isAnswering() || vitals().latest().isPresent() || hasUnit(HostView.UnitFacts::running);
+    }
+
+    public boolean isLeader() {
+        return health instanceof ClusterHealth.Clear clear && id().equals(Optional.of(clear.leader()));
+    }
+
+    public Optional<Long> latestValue(Metric metric) {
+        return vitals().latest().flatMap(sample -> sample.of(metric));
+    }
+
+    /// Returns what a counter has gained between the two samples.
+    public long increaseOf(Metric metric) {
+        return vitals().gained().flatMap(gain -> gain.of(metric)).orElse(0L);
+    }
+
+    /// Whether this holds in every sample, and there are two. One alone may have caught a moment.
+    public boolean holdsInAllSamples(Predicate<Metrics> test) {
+        return vitals().samples().size() > 1 && vitals().samples().stream().allMatch(test);
+    }
+
+    /// The time between the two samples, as people read it.
+    public String describeWindow() {
+        var samples = vitals().samples();
+        return Amounts.duration(
+                Duration.between(samples.getFirst().at(), samples.getLast().at()));
+    }
+
+    /// A figure from its last sample.
+    public Clue sampleEvidence(String text) {
+        return Clue.read(vitals().latest().map(Metrics::at).orElse(seen.at()), text);
+    }
+
+    /// Returns the recent lines of its log in which the pattern is found, the oldest first.
+    public List<LogLine> searchLog(Pattern pattern) {
+        return searchLog(pattern, LATELY);
+    }
+
+    public List<LogLine> searchLog(Pattern pattern, Duration within) {
+        var since = hostTime().minus(within);
+        return seen.exam().log(host()).stream()
+                .filter(line -> line.at().isAfter(since)
+                        && line.source() == LogLine.Source.ETCD
+                        && pattern.matcher(line.text()).find())
+                .toList();
+    }
+
+    /// Returns the newest of these lines as evidence, if there is one.
+    public static List<Clue> lastAsEvidence(List<LogLine> lines) {
+        return lines.isEmpty() ? List.of() : List.of(Clue.logged(lines.getLast()));
+    }
+
+    /// The time of the observation by the host's own clock, which dates its log and judges certificates.
+    public Instant hostTime() {
+        return seen.at().plus(seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO));
+    }
+
+    /// Names a setting, and where this member has its settings: `--quota-backend-bytes in /etc/...`.
+    public String locateSetting(String flag) {
+        var variable = SettingNames.toVariable(flag);
+        return unit().map(unit -> {
+                    if (unit.configFile().isPresent()) {
+                        return flag + " in " + unit.configFile().get().path();
+                    }
+                    if (unit.isPod()) {
+                        return "--" + flag + " in " + Container.MANIFEST;
+                    }
+                    return unit.environmentFiles().isEmpty() || unit.container().isPresent()
+                            ? "--" + flag + " in " + unit.name()
+                            : "--" + flag + " (" + variable + " in "
+                                    + unit.environmentFiles().getLast() + ")";
+                })
+                .orElse("--" + flag);
+    }
+
+    public Optional<Instant> startedAt() {
+        return vitals().latest().flatMap(Metrics::started);
+    }
+
+    /// Whether its first sample was taken after this time of its host's clock.
+    public boolean wasSampledAfter(Instant time) {
+        return vitals().samples().stream()
+                .allMatch(sample -> sample.at()
+                        .plus(Duration.between(seen.at(), hostTime()))
+                        .isAfter(time));
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.core.detect.facts;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.finding.Clue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// The lines of a log that still say something about the present: those of etcd's last start, and none from before it
+/// last became ready. A start that has only just begun has said nothing yet, so the one before it counts too.
+
+public record StartLog(List<LogLine> lines) {
+    /// Matches a path in a line, as one group.
+    public static final String PATH = "(/[\\w./@:+-]{0,200}[\\w/])";
+
+    private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
+    public static final Pattern READY = Pattern.compile("ready to serve client requests");
+    public static final Pattern RUNNING = Pattern.compile("\"Running: \"|etcd Version: ");
+    private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
+    private static final Pattern DIRECTORY = Pattern.compile("(?:\"data-dir\":\"|data dir = )" + PATH);
+
+    /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
+    private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", RUNNING.pattern())
+            .map(Pattern::compile)
+            .toList();
+
+    /// A line, and what a pattern found in it.
+    public record Match(LogLine line, MatchResult found) {
+        public String group(int number) {
+            return found.group(number);
+        }
+
+        public Clue toEvidence() {
+            return Clue.logged(line);
+        }
+    }
+
+    static StartLog ofLastStart(HostView.Reached host, ClusterState seen) {
+        var log = readLog(host, seen);
+        if (log.isEmpty()) {
+            return new StartLog(log);
+        }
+        var sinceReady = sinceReady(host, seen).lines();
+        var marker = BEGINNINGS.stream()
+                .filter(pattern -> lastIndexOf(pattern, log) >= 0)
+                .findFirst()
+                .orElse(BEGINNINGS.getFirst());
+        var running = host.unit().filter(UnitFacts::running).isPresent();
+        if (AbsentHostCures.isAnswering(host.address(), seen)
+                || (running && lastIndexOf(marker, sinceReady) < 0 && lastIndexOf(ENDED, sinceReady) < 0)) {
+            // This etcd has come up. Whatever it has complained about since did not keep it from starting.
+            return new StartLog(List.of());
+        }
+        // The log is read after the unit, so a crash loop may have begun its next start in between.
+        var restarts = running || host.unit().filter(UnitFacts::crashLoops).isPresent();
+        var begun = Math.max(0, lastIndexOf(marker, sinceReady));
+        var latest = sinceReady.subList(begun, sinceReady.size());
+        return new StartLog(
+                        restarts && hasJustBegun(latest, host, seen)
+                                ? sinceReady.subList(
+                                        Math.max(0, lastIndexOf(marker, sinceReady.subList(0, begun))),
+                                        sinceReady.size())
+                                : latest)
+                .dropOutdatedLines(host, seen);
+    }
+
+    /// What etcd has said of another data directory is over once the settings name the present one.
+    private StartLog dropOutdatedLines(HostView.Reached host, ClusterState seen) {
+        var present = host.facts()
+                .data()
+                .filter(_ -> host.unit()
+                        .filter(unit -> unit.container().isEmpty() && !unit.isPod())
+                        .isPresent())
+                .map(HostView.DataDirectory::path);
+        var isOver = find(DIRECTORY)
+                .filter(used ->
+                        present.filter(path -> !path.equals(used.group(1))).isPresent())
+                .filter(used -> seen.exam().of(host.address()).stream()
+                        .flatMap(exam -> exam.timeline().files().values().stream())
+                        .anyMatch(file -> file.changed().isAfter(used.line().at())))
+                .isPresent();
+        return isOver
+                ? new StartLog(lines.stream()
+                        .filter(line -> line.source() != Source.ETCD)
+                        .toList())
+                : this;
+    }
+
+    /// Returns all starts since etcd last became ready.
+    public static StartLog sinceReady(HostView.Reached host, ClusterState seen) {
+        var log = readLog(host, seen);
+        return new StartLog(log.subList(lastIndexOf(READY, log) + 1, log.size()));
+    }
+
+    /// Leaves out what is about kubelet. If the log was not read, there are the few lines that every observation has,
+    /// which have no time.
+    private static List<LogLine> readLog(HostView.Reached host, ClusterState seen) {
+        var isPod = host.unit().map(UnitFacts::isPod).orElse(true);
+        var read = seen.exam().log(host.address()).stream()
+                .filter(line -> line.source() != Source.KUBELET && !(isPod && line.source() == Source.SYSTEMD))
+                // The kernel's lines reach further back than the others, to starts of which nothing else is known.
+                .dropWhile(line -> line.source() == Source.KERNEL)
+                .toList();
+        return read.isEmpty()
+                ? host.facts().symptoms().lastLines().stream()
+                        .map(text -> new LogLine(seen.at(), text))
+                        .toList()
+                : read;
+    }
+
+    private static boolean hasJustBegun(List<LogLine> latest, HostView.Reached host, ClusterState seen) {
+        var now = seen.at().plus(host.facts().skew());
+        return !latest.isEmpty()
+                && lastIndexOf(ENDED, latest) < 0
+                && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now);
+    }
+
+    private static int lastIndexOf(Pattern pattern, List<LogLine> lines) {
+        var at = lines.size() - 1;
+        while (at >= 0 && !pattern.matcher(lines.get(at).text()).find()) {
+            at--;
+        }
+        return at;
+    }
+
+    /// Returns the newest line with this pattern.
+    public Optional<Match> find(Pattern pattern) {
+        for (var line : lines.reversed()) {
+            var matcher = pattern.matcher(line.text());
+            if (matcher.find()) {
+                return Optional.of(new Match(line, matcher.toMatchResult()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Returns that line as evidence, or none.
+    public List<Clue> findEvidence(Pattern pattern) {
+        return find(pattern).map(Match::toEvidence).stream().toList();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.RenamedFlag;
+import dev.quorate.core.settings.SettingNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// etcd refuses its flags, variables or configuration file.
+public final class BadSettingsCause implements HostCause {
+    static final Pattern TWICE = Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
+    static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
+    private static final Pattern INVALID = Pattern.compile(
+            "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
+                    + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
+                    + "|cannot listen on TLS for");
+    /// etcd 3.3 only says that its listener was closed.
+    private static final Pattern CIPHERS =
+            Pattern.compile("missing an HTTP/2-required|accept tcp \\S+ use of closed network connection");
+    private static final Pattern NAMED = Pattern.compile("expected IP in URL for binding");
+    private static final Pattern NOT_JOINING = Pattern.compile(
+            "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
+                    + "|--initial-advertise-peer-urls has .{1,300} but missing from|--initial-cluster must include");
+    private static final Code GIVEN_TWICE = newCode(
+            "setting-given-twice",
+            "etcd exits with \"conflicting environment variable\".",
+            "A flag and a variable set the same thing, which etcd refuses since 3.4.",
+            "Take one of the two out.");
+    private static final Code UNKNOWN_FLAG = newCode(
+            "unknown-flag",
+            "etcd exits with \"flag provided but not defined\", often after an upgrade.",
+            "The installed version does not know a flag.",
+            "Correct the flag or take it out.");
+    private static final Code BAD_VALUE = newCode(
+            "bad-setting",
+            "etcd exits at once with \"failed to verify flags\" or \"invalid value\".",
+            "A setting has a value that etcd refuses.",
+            "Correct the setting that the log names.");
+
+    /// A plan writes these settings itself, so they keep no new member from starting.
+    private static final Code BAD_LIST = new Code(
+            "wrong-initial-cluster",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A new member exits with \"error validating peerURLs\" or \"member count is unequal\".",
+            "Its initial-cluster does not match its own name and URL, or the member list.",
+            "List exactly the cluster's members in initial-cluster.");
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(GIVEN_TWICE, UNKNOWN_FLAG, BAD_VALUE, BAD_LIST);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var cures = new HostCures(host);
+        return errors.find(
+                        TWICE,
+                        GIVEN_TWICE,
+                        line -> line.group(1) + " is set both as a variable and as a flag",
+                        line -> cures.editSettings(adviseOnDuplicate(host, line.group(1))))
+                .or(() -> errors.find(
+                        UNKNOWN,
+                        UNKNOWN_FLAG,
+                        line -> describeUnknownFlag(host, line.group(1)),
+                        line -> cures.editSettings(adviseOnUnknownFlag(host, line.group(1)))))
+                .or(() -> detectBadMemberList(host))
+                .or(() -> errors.find(
+                                CIPHERS,
+                                BAD_VALUE,
+                                _ -> "its cipher-suites lack the one that HTTP/2 requires",
+                                _ -> cures.editSettings("add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites"))
+                        .filter(_ -> lacksCipher(host)))
+                .or(() -> errors.find(
+                        NAMED,
+                        BAD_VALUE,
+                        _ -> "a listen URL has a host name, and etcd needs an IP address there",
+                        _ -> cures.editSettings("write the host's IP address into that listen URL")))
+                .or(() -> errors.find(
+                        INVALID,
+                        BAD_VALUE,
+                        _ -> "it refuses one of its settings",
+                        _ -> cures.editSettings("correct that setting")));
+    }
+
+    /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
+    /// empty member. A flag that is filled from the variable would be empty without it.
+    private static String adviseOnDuplicate(ObservedHost host, String variable) {
+        var flag = "--" + SettingNames.toFlag(variable);
+        var given = Pattern.compile("-" + flag.substring(2) + "[= ]\"?\\$\\{?" + variable + "\\b\\}?\"?( |$)");
+        var isCopy = host.hasUnit(
+                unit -> given.matcher(String.join(" ", unit.arguments())).find());
+        return isCopy
+                ? "take out the flag " + flag + ", which only repeats the variable,"
+                : "keep the value of " + flag + ", and take out the variable " + variable;
+    }
+
+    private static boolean lacksCipher(ObservedHost host) {
+        return host.unit()
+                .flatMap(unit -> unit.setting("ETCD_CIPHER_SUITES"))
+                .filter(suites -> !suites.isEmpty() && !suites.contains("_WITH_AES_128_GCM_SHA256"))
+                .isPresent();
+    }
+
+    private static String adviseOnUnknownFlag(ObservedHost host, String flag) {
+        return RenamedFlag.of(flag)
+                .filter(_ -> host.etcdVersion()
+                        .flatMap(version -> DroppedFlags.of(flag, version))
+                        .isPresent())
+                .flatMap(renamed -> host.unit().map(renamed::adviseFor))
+                .orElse("correct or take out --" + flag);
+    }
+
+    private static String describeUnknownFlag(ObservedHost host, String flag) {
+        return host.etcdVersion()
+                .flatMap(version -> DroppedFlags.of(flag, version))
+                .map(dropped -> "etcd " + dropped.since() + " removed the flag --" + flag)
+                .orElse("the installed version does not know the flag --" + flag);
+    }
+
+    /// A member that has run before has lost its data if it reads these settings again, and must not start.
+    private static Optional<Finding> detectBadMemberList(ObservedHost host) {
+        return host.quorum()
+                .filter(_ -> host.member().filter(member -> !member.started()).isPresent())
+                .flatMap(clear -> new StartErrorMatcher(host)
+                        .find(
+                                NOT_JOINING,
+                                BAD_LIST,
+                                _ -> "its initial-cluster does not match the member list",
+                                _ -> new HostCures(host)
+                                        .editSettings("set initial-cluster to " + buildInitialCluster(host, clear))))
+                .map(finding -> finding.meaning("It has never joined, so it has no data to lose."));
+    }
+
+    private static String buildInitialCluster(ObservedHost host, ClusterHealth.Clear clear) {
+        var own = host.unit().map(UnitFacts::memberName).orElse("default");
+        return clear.members().stream()
+                .flatMap(member -> member.peerUrls().stream()
+                        .map(url -> (member.isAt(host.address())
+                                        ? own
+                                        : member.started()
+                                                ? member.name()
+                                                : member.id().hex())
+                                + "=" + url))
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.BlockedPort;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// etcd runs, and a firewall or a route keeps it from the other members, perhaps in one direction only.
+
+public final class BlockedPeerPortCause implements HostCause {
+    private static final Code CODE = new Code(
+            "peer-port-blocked",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member runs and never catches up, or knows no leader.",
+            "A firewall or a route blocks the peer port, perhaps in one direction only.",
+            "Open the peer port in both directions.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var blocked = host.symptoms().blockedPorts();
+        return blocked.stream()
+                .findFirst()
+                .map(port -> CODE.on(host.address(), port.words())
+                        .shownBy(blocked.stream()
+                                .skip(1)
+                                .map(other -> host.evidence(other.words()))
+                                .toList())
+                        .shownBy(findDialErrors(port, host.seen()))
+                        .meaning("Members must reach each other in both directions. Its data is not the fault, and a"
+                                + " new member would be cut off in the same way.")
+                        .curedBy(new Cure.ByHand(
+                                "Check " + port.cure() + " The member then catches up by itself. On "
+                                        + port.port().host() + ", this shows the host's own rules.",
+                                "nft list ruleset || iptables-save")));
+    }
+
+    /// What a member that cannot connect says about it.
+    private static List<Clue> findDialErrors(BlockedPort port, ClusterState seen) {
+        var failure = Pattern.compile("dial tcp "
+                + Pattern.quote(port.port().host() + ":" + port.port().port()));
+        return port.from().stream()
+                .flatMap(peer -> new StartLog(seen.exam().log(peer)).findEvidence(failure).stream())
+                .limit(1)
+                .toList();
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+/// The clock of a member's host differs from those of the others.
+
+public final class ClockSkewDetector implements Detector {
+    /// From here on etcd itself warns.
+    private static final Duration MOST = Duration.ofSeconds(1);
+
+    private static final Code CODE = new Code(
+            "clock-skew",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "etcd logs \"prober found high clock drift\".",
+            "The clock of one host is wrong.",
+            "Switch time synchronization on.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    /// The bot's own clock has one vote on the right time, so that it decides between two hosts and no more.
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var hosts = ObservedHost.all(seen)
+                .filter(ObservedHost::isMember)
+                .map(ObservedHost::view)
+                .toList();
+        return hosts.stream()
+                .flatMap(host -> {
+                    var others = hosts.stream()
+                            .filter(other -> clocksDiffer(host, other))
+                            .toList();
+                    var votes = others.size() + (isOffBot(host) ? 1 : 0);
+                    return !others.isEmpty() && 2 * votes > hosts.size()
+                            ? Stream.of(toFinding(host, others.getFirst(), seen))
+                            : Stream.empty();
+                })
+                .toList();
+    }
+
+    /// Returns the hosts that have no finding, although their clocks differ from the bot's: they agree with the other
+    /// members, or are no members.
+    public static List<Address> findOnlyOffBot(ClusterState seen) {
+        var found = new ClockSkewDetector().in(seen);
+        return ObservedHost.all(seen)
+                .filter(host -> isOffBot(host.view()))
+                .map(ObservedHost::address)
+                .filter(host -> found.stream().noneMatch(finding -> finding.isOn(host)))
+                .toList();
+    }
+
+    private static boolean isOffBot(HostView.Reached host) {
+        return host.facts().skew().abs().compareTo(MOST.plus(readingError(host))) > 0;
+    }
+
+    private static boolean clocksDiffer(HostView.Reached one, HostView.Reached other) {
+        return skewBetween(one, other)
+                        .abs()
+                        .compareTo(MOST.plus(readingError(one)).plus(readingError(other)))
+                > 0;
+    }
+
+    /// A host's clock is read at some moment during the SSH call.
+    private static Duration readingError(HostView.Reached host) {
+        return host.evidence().took().dividedBy(2);
+    }
+
+    private static Duration skewBetween(HostView.Reached one, HostView.Reached other) {
+        return one.facts().skew().minus(other.facts().skew());
+    }
+
+    private static Finding toFinding(HostView.Reached host, HostView.Reached other, ClusterState seen) {
+        var apart = skewBetween(host, other);
+        return CODE.on(host.address(), "The clock of " + host.address() + " is wrong.")
+                .shownBy(Clue.read(
+                        seen.at(),
+                        String.format(
+                                Locale.ROOT,
+                                "It is %.1f s %s that of %s.",
+                                apart.abs().toMillis() / 1000.0,
+                                apart.isNegative() ? "behind" : "ahead of",
+                                other.address())))
+                .meaning("The data is not at risk. Certificates and tokens may be refused there, and the times in its"
+                        + " log are off.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", switch time synchronization on.",
+                        "timedatectl set-ntp true",
+                        "timedatectl"));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A member cannot resolve a name in the peer URLs.
+public final class DnsFailureCause implements HostCause {
+    private static final Pattern LOOKUP = Pattern.compile(
+            "lookup ([\\w.-]{1,253})(?: on \\S+)?: (?:no such host|server misbehaving|(?:dial|read) udp |i/o"
+                    + " timeout|Temporary failure)");
+    /// What etcd says while a name holds up its start.
+    private static final Pattern AT_START = Pattern.compile("failed resolving host|failed to resolve");
+    /// etcd tries again every few seconds.
+    private static final Duration RECENT = Duration.ofMinutes(1);
+    private static final Code UNRESOLVED = new Code(
+            "peer-name-unresolved",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member logs `no such host` or `failed to resolve`, and does not join.",
+            "Its host cannot resolve the name in a peer URL.",
+            "Repair DNS there, or put the name into /etc/hosts.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(UNRESOLVED);
+    }
+
+    /// The name of a host that is gone may be gone too. That explains nothing about a member that has started.
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var since = host.hostTime().minus(RECENT);
+        var isRunning = host.hasUnit(HostView.UnitFacts::running);
+        var lines = (isRunning ? host.log() : host.lastStart().lines())
+                .stream()
+                        .filter(line -> line.source() == LogLine.Source.ETCD
+                                && (!isRunning || line.at().isAfter(since)))
+                        .filter(line -> AT_START.matcher(line.text()).find()
+                                || (isRunning && namesLivingHost(line, host.seen())))
+                        .toList();
+        var at = host.address();
+        var start = new HostCures(host).startMember("Then start etcd, if it does not come back by itself.");
+        return new StartLog(lines).find(LOOKUP).flatMap(line -> {
+            var name = line.group(1);
+            var finding = UNRESOLVED
+                    .on(at, "etcd on " + at + " cannot resolve the name " + name + ".")
+                    .shownBy(line.toEvidence())
+                    .meaning(HostCures.DATA_IS_FINE)
+                    .curedBy(new Cure.ByHand(
+                            "On " + at
+                                    + ", repair DNS or put that name into /etc/hosts, until this prints its address.",
+                            "getent hosts -- " + name))
+                    .curedBy(isRunning || !host.hasWal() ? List.of() : List.of(start));
+            return new LoggedFaultCheck(host)
+                    .confirm(line.line(), finding, "etcd on " + at + " could not resolve the name " + name + ".");
+        });
+    }
+
+    private static boolean namesLivingHost(LogLine line, ClusterState seen) {
+        return LOOKUP.matcher(line.text())
+                .results()
+                .anyMatch(found -> seen.hosts().stream()
+                        .anyMatch(host -> host.address().value().equalsIgnoreCase(found.group(1))
+                                && host.unit()
+                                        .filter(HostView.UnitFacts::running)
+                                        .isPresent()));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+/// etcd's process exists and gets no CPU time. It accepts connections and answers nothing.
+
+public final class FrozenProcessCause implements HostCause {
+    private static final Code CODE = new Code(
+            "process-frozen",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "The unit is active, and every request times out.",
+            "The process was stopped by a signal or a debugger, or its container is paused.",
+            "Let the process go on.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.inspection().flatMap(HostExam::process).flatMap(process -> switch (process.state()) {
+            case RUNNING -> Optional.empty();
+            case STOPPED ->
+                Optional.of(toFinding(
+                        host, process, "is stopped, as by SIGSTOP or a debugger", "kill -CONT " + process.pid()));
+            case FROZEN ->
+                Optional.of(toFinding(
+                        host,
+                        process,
+                        "is in a frozen control group, as in a paused container",
+                        "echo 0 > /sys/fs/cgroup$(sed -n 's/^0:://p' /proc/" + process.pid()
+                                + "/cgroup)/cgroup.freeze"));
+        });
+    }
+
+    private static Finding toFinding(ObservedHost host, EtcdProcess process, String state, String command) {
+        return CODE.on(host.address(), "etcd on " + host.address() + " is frozen.")
+                .shownBy(host.evidence("Process " + process.pid() + " " + state + "."))
+                .meaning("Clients that connect to it hang. It keeps its data, and catches up once it goes on.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", let it go on, unless somebody froze it on purpose.", command));
+    }
+}

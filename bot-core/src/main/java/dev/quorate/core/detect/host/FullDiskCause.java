@@ -1,0 +1,120 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.data.DamagedDataCause;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The disk under the data has no space or no inodes left.
+public final class FullDiskCause implements HostCause {
+    static final Pattern NO_SPACE = Pattern.compile("(?i)no space left on device");
+
+    /// etcd allocates each file of its log in advance.
+    static final long LOG_FILE = 64L << 20;
+
+    private static final int FEW_INODES = 10;
+    private static final int FILES_SHOWN = 2;
+
+    /// A file is named if it takes up this fraction of the disk.
+    private static final int WORTH_NAMING = 50;
+
+    private static final Code CODE = new Code(
+            "disk-full",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"no space left on device\".",
+            "The disk under its data has no space or no inodes left.",
+            "Free space, and delete nothing of etcd's own.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var logged = host.lastStart().findEvidence(NO_SPACE);
+
+        return host.disks().stream()
+                .filter(disk -> !disk.readOnly() && isFull(disk, !logged.isEmpty()))
+                .filter(_ -> !logged.isEmpty() || !isEtcdRunning(host))
+                .findFirst()
+                .map(disk -> CODE.on(host.address(), "etcd is down on " + host.address() + ", and its disk is full.")
+                        .shownBy(logged)
+                        .shownBy(describeUsage(disk, host))
+                        .meaning(
+                                DamagedDataCause.isDamaged(host) || !host.hasWal()
+                                        ? "Its data is damaged or missing, too. A new member needs the space first."
+                                        : "I saw no damage to its data, so it needs no replacement.")
+                        .curedBy(new HostCures(host).repairByHand(adviseCleanup(disk, host), usageCommand(disk))));
+    }
+
+    /// A start that fails gives back what it had allocated, so after it the disk need not look quite full.
+    static boolean isFull(HostExam.FileSystem disk, boolean afterFailure) {
+        return disk.freeBytes() < (afterFailure ? 4 * LOG_FILE : LOG_FILE) || lacksInodes(disk);
+    }
+
+    private static boolean isEtcdRunning(ObservedHost host) {
+        return host.unit()
+                .map(unit -> unit.activeState().equals("active"))
+                .orElseGet(() -> host.inspection().flatMap(HostExam::process).isPresent());
+    }
+
+    static boolean lacksInodes(HostExam.FileSystem disk) {
+        return disk.inodes() > 0 && disk.freeInodes() < FEW_INODES;
+    }
+
+    static List<Clue> describeUsage(HostExam.FileSystem disk, ObservedHost host) {
+        if (lacksInodes(disk)) {
+            return List.of(host.evidence(
+                    disk.mountPoint() + " has " + disk.freeInodes() + " of " + disk.inodes() + " inodes free."));
+        }
+        var free = host.evidence(disk.mountPoint() + " has " + Amounts.bytes(disk.freeBytes()) + " of "
+                + Amounts.bytes(disk.bytes()) + " free.");
+        var files = disk.largest().stream()
+                .filter(file -> file.bytes() >= disk.bytes() / WORTH_NAMING && !isEtcdFile(file, host))
+                .limit(FILES_SHOWN)
+                .map(file -> new Clue(host.seen().at(), file.path() + " has " + Amounts.bytes(file.bytes()), true));
+        return Stream.concat(Stream.of(free), files).toList();
+    }
+
+    /// Named as a large file, etcd's own would invite their deletion.
+    private static boolean isEtcdFile(SizedFile file, ObservedHost host) {
+        return etcdDirectories(host).anyMatch(directory -> file.path().startsWith(directory + "/"));
+    }
+
+    private static Stream<String> etcdDirectories(ObservedHost host) {
+        return Stream.concat(
+                host.data().map(data -> data.path() + "/member").stream(),
+                host.unit().flatMap(UnitFacts::walDirectory).stream());
+    }
+
+    static String adviseCleanup(HostExam.FileSystem disk, ObservedHost host) {
+        return (lacksInodes(disk) ? "delete files that you do not need from " : "free space in ")
+                + disk.mountPoint()
+                + etcdDirectories(host)
+                        .reduce((one, other) -> one + " or " + other)
+                        .map(own -> ". Delete nothing in " + own)
+                        .orElse("");
+    }
+
+    static String usageCommand(HostExam.FileSystem disk) {
+
+        return "du -x " + (lacksInodes(disk) ? "--inodes" : "-ah") + " " + Formats.shellWord(disk.mountPoint())
+                + " | sort -rh | head -20";
+    }
+}

@@ -1,0 +1,166 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.members.LeftoverMemberDetector;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// kubelet does not start etcd's static pod: kubelet is down, or the manifest is missing or broken.
+
+public final class KubeletCause implements HostCause {
+    /// Only what kubelet says when it lists the folder, and of the manifest itself. It also reads each file at the
+    /// moment of its creation, and then complains about a copy that is still empty.
+    private static final Pattern REJECTED = Pattern.compile("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
+    private static final Pattern NO_IMAGE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
+    private static final Pattern NO_CONTAINER =
+            Pattern.compile("CreateContainer\\w*Error|RunContainerError|CreatePodSandbox");
+    private static final Pattern GAVE_UP = Pattern.compile("command failed|[Ff]ailed to run [Kk]ubelet");
+
+    /// kubelet repeats its complaints about a pod several times a minute.
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
+    private static final Code DOWN = newCode(
+            "kubelet-down",
+            "No etcd pod runs, and kubelet restarts again and again.",
+            "kubelet exits at its start, as with swap on or without its container runtime.",
+            "Fix what kubelet's log names.");
+    private static final Code MANIFEST = newCode(
+            "manifest-broken",
+            "The etcd pod vanished, often after an edit.",
+            "Its manifest is missing or invalid, or names an image or a container that cannot be started.",
+            "Put the manifest back, or correct it.");
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DOWN, MANIFEST);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        if (!host.isMember() || host.hasUnit(unit -> !unit.isPod() || unit.running() || unit.masked())) {
+            return Optional.empty();
+        }
+        var recent = readKubeletLog(host);
+        return recent.find(GAVE_UP)
+                .filter(_ -> !host.isStopped() && endsWithFailure(recent))
+                .map(line -> DOWN.on(
+                                host.address(),
+                                "etcd's pod does not run on " + host.address() + " because kubelet fails to start.")
+                        .shownBy(line.toEvidence())
+                        .meaning(describeData(host))
+                        .curedBy(new Cure.ByHand(
+                                "On " + host.address() + ", fix what kubelet complains about. It then starts etcd.",
+                                "journalctl -u kubelet -n 30 --no-pager")))
+                .or(() -> detectParkedManifest(host))
+                .or(() -> detectBadManifest(host, recent))
+                .or(() -> detectLoggedError(host, recent, REJECTED, "kubelet rejects its manifest"))
+                .or(() -> detectLoggedError(host, recent, NO_IMAGE, "kubelet cannot pull its image"))
+                .or(() -> detectLoggedError(host, recent, NO_CONTAINER, "kubelet cannot create its container"));
+    }
+
+    private static StartLog readKubeletLog(ObservedHost host) {
+        var from = host.hostTime().minus(RECENT);
+        return new StartLog(host.log().stream()
+                .filter(line -> line.source() == Source.KUBELET && line.at().isAfter(from))
+                .toList());
+    }
+
+    /// A kubelet that has said something else since is running again.
+    private static boolean endsWithFailure(StartLog recent) {
+        return GAVE_UP.matcher(recent.lines().getLast().text()).find();
+    }
+
+    /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
+    private static Optional<Finding> detectParkedManifest(ObservedHost host) {
+        return host.unit()
+                .filter(unit -> !unit.startsAtBoot() && host.hasWal())
+                .filter(_ -> !host.seen().lineage().heldDown().contains(host.address()))
+                .map(_ -> manifestFinding(host, "its manifest is not in kubelet's folder")
+                        .shownBy(host.evidence("It lies at " + Container.PARKED + ", where kubelet does not look."))
+                        .curedBy(
+                                DataLossCures.isSafeToStart(host)
+                                        ? new Cure.ByHand(
+                                                "On " + host.address()
+                                                        + ", move it back, unless somebody took it out on"
+                                                        + " purpose.",
+                                                "mv -n " + Container.PARKED + " " + Container.MANIFEST)
+                                        : new Cure.ByHand("Leave it there for now: I cannot show that its data is safe"
+                                                + " to start from.")));
+    }
+
+    /// Without a manifest that can be read, an observation finds no unit.
+    private static Optional<Finding> detectBadManifest(ObservedHost host, StartLog recent) {
+        if (!(host.view().facts().owner() instanceof HostView.Nobody)) {
+            return Optional.empty();
+        }
+        var files = host.files().stream().map(SizedFile::path).toList();
+        if (files.contains(Container.MANIFEST)) {
+            return Optional.of(manifestFinding(host, "its manifest is not valid")
+                    .shownBy(recent.findEvidence(REJECTED))
+                    .shownBy(host.evidence(Container.MANIFEST + " is no YAML of a pod with a container called etcd."))
+                    .curedBy(adviseCorrection(host)));
+        }
+        return files.contains(Container.MANIFESTS)
+                        && !(host.quorum().isPresent() && LeftoverMemberDetector.isCleaned(host.address(), host.seen()))
+                ? Optional.of(manifestFinding(host, "its manifest is missing")
+                        .shownBy(host.evidence("There is no " + Container.MANIFEST + "."))
+                        .curedBy(new Cure.ByHand(
+                                "On " + host.address() + ", put the manifest back if the member's data is still there."
+                                        + " kubeadm keeps copies from its upgrades.",
+                                "ls -d /var/lib/etcd/member/wal /etc/kubernetes/tmp/*/etcd.yaml")))
+                : Optional.empty();
+    }
+
+    private static Optional<Finding> detectLoggedError(
+            ObservedHost host, StartLog recent, Pattern pattern, String why) {
+        return recent.find(pattern)
+                .filter(line -> !host.isStopped() && !hasStartedSince(line.line(), host))
+                .map(line ->
+                        manifestFinding(host, why).shownBy(line.toEvidence()).curedBy(adviseCorrection(host)));
+    }
+
+    /// A container that has started since shows that kubelet got over it.
+    private static boolean hasStartedSince(LogLine complaint, ObservedHost host) {
+        return new StartLog(host.log())
+                .find(StartLog.RUNNING)
+                .filter(start -> start.line().at().isAfter(complaint.at()))
+                .isPresent();
+    }
+
+    private static Finding manifestFinding(ObservedHost host, String why) {
+        return MANIFEST.on(host.address(), "etcd's pod does not run on " + host.address() + " because " + why + ".")
+                .meaning(describeData(host));
+    }
+
+    private static String describeData(ObservedHost host) {
+        return host.data()
+                .map(data -> data.tellsWhoItIs()
+                        ? "The member's data is not affected."
+                        : "Its data is gone too: " + data.path() + " holds no write-ahead log.")
+                .orElse("I cannot see the member's data without its manifest.");
+    }
+
+    private static Cure adviseCorrection(ObservedHost host) {
+        return new Cure.ByHand("On " + host.address() + ", correct " + Container.MANIFEST
+                + ". kubelet then starts etcd. Keep no copy in that folder: kubelet would start the copy too.");
+    }
+}

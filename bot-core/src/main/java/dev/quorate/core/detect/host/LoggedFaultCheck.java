@@ -1,0 +1,256 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostLookups;
+import dev.quorate.core.cluster.HostTimes;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The one answer to "does this line of a failed start still hold?". A log says what was wrong then, and only the host
+/// can say what is wrong now.
+public record LoggedFaultCheck(ObservedHost host) {
+    /// A crash loop that has logged a line so lately has just tested the fault itself.
+    private static final Duration JUST_NOW = Duration.ofSeconds(15);
+
+    private static final Pattern READ_ONLY = Pattern.compile("(?i)read-only file system");
+
+    public enum State {
+        HOLDS,
+        MENDED,
+        UNKNOWN
+    }
+
+    private record Rule(Pattern logged, Function<MatchResult, State> now) {}
+
+    public State checkLine(LogLine line) {
+        var isRetried = !host.hasUnit(HostView.UnitFacts::stopped) && !hasChangedSince(line);
+
+        if (isRetried && line.at().plus(JUST_NOW).isAfter(host.hostTime())) {
+            return State.HOLDS;
+        }
+        return rulesFor(line)
+                .flatMap(rule -> rule.logged().matcher(line.text()).results().map(rule.now()))
+                .filter(state -> state != State.UNKNOWN)
+                .findFirst()
+                .orElse(isRetried && host.unit().isPresent() ? State.HOLDS : State.UNKNOWN);
+    }
+
+    /// Whether the last start failed over something that is seen to be gone.
+    public boolean isFixed() {
+        return host.lastStart().lines().stream().anyMatch(line -> checkLine(line) == State.MENDED);
+    }
+
+    /// Returns a finding that rests on this line, as far as the present bears it out. `past` is its summary in the
+    /// past tense. Whoever has stopped the unit since has probably dealt with the fault.
+    Optional<Finding> confirm(LogLine line, Finding finding, String past) {
+        return switch (checkLine(line)) {
+            case HOLDS -> Optional.of(finding);
+            case MENDED -> Optional.empty();
+            case UNKNOWN -> host.isStopped() ? Optional.empty() : Optional.of(markUnconfirmed(line, finding, past));
+        };
+    }
+
+    private Finding markUnconfirmed(LogLine line, Finding finding, String past) {
+        var cures = new ArrayList<>(finding.cures());
+        if (!cures.isEmpty() && cures.getFirst() instanceof Cure.ByHand work) {
+            cures.set(0, new Cure.ByHand(work.words() + " Skip this if it is done already.", work.lines()));
+        }
+        return finding.code()
+                .at(finding.subject(), past)
+                .shownBy(finding.evidence())
+                .shownBy(filesChangedSince(line)
+                        .limit(1)
+                        .map(path -> host.evidence(Formats.printable(path) + " has changed since then."))
+                        .toList())
+                .meaning("Only a start shows whether the fault is still there. " + finding.meaning())
+                .curedBy(cures);
+    }
+
+    /// What shows each kind of fault now. A fault without a rule shows only in a start.
+    private Stream<Rule> rulesFor(LogLine line) {
+        var lookups = host.lookups();
+        return Stream.of(
+                new Rule(MissingFileCause.NO_ACCESS, _ -> checkDataAccess(line)),
+                new Rule(
+                        MissingFileCause.CLOSED,
+                        found -> isDataPath(found.group(1)) ? checkDataAccess(line) : checkFile(found.group(1), line)),
+                new Rule(
+                        MissingFileCause.ABSENT,
+                        found -> isDataPath(found.group(1)) ? State.UNKNOWN : checkFile(found.group(1), line)),
+                new Rule(MissingFileCause.NO_SETTINGS, _ -> fixedIf(hasEnvironmentFiles() && hasChangedSince(line))),
+                new Rule(
+                        MissingFileCause.NO_USER, _ -> holdsIf(lookups.hasUser().map(exists -> !exists))),
+                new Rule(MissingFileCause.NO_DIRECTORY, _ -> fixedIf(entersAllDirectories() && hasChangedSince(line))),
+                new Rule(MissingFileCause.NO_PROGRAM, found -> checkProgram(found.group(1), found.group(2), line)),
+                new Rule(
+                        PortOrLockCause.TAKEN,
+                        found -> holdsIf(host.inspection()
+                                .map(_ -> PortOrLockCause.findPortHolder(host, found.group(2))
+                                        .isPresent()))),
+                new Rule(PortOrLockCause.NOT_OURS, found -> checkAddress(found.group(1))),
+                new Rule(FullDiskCause.NO_SPACE, _ -> checkDisks(disk -> FullDiskCause.isFull(disk, true))),
+                new Rule(
+                        READ_ONLY,
+                        _ -> host.hasUnit(HostView.UnitFacts::stopped)
+                                ? checkDisks(HostExam.FileSystem::readOnly)
+                                : State.UNKNOWN),
+                new Rule(
+                        BadSettingsCause.UNKNOWN,
+                        found -> checkCommand(
+                                command -> !EtcdCommand.flags(command.words()).contains(found.group(1)))),
+                new Rule(
+                        BadSettingsCause.TWICE,
+                        _ -> checkCommand(command -> host.unit()
+                                        .flatMap(HostView.UnitFacts::configFile)
+                                        .isEmpty()
+                                && EtcdCommand.flags(command.words()).stream()
+                                        .noneMatch(command.variables()::containsKey))),
+                new Rule(
+                        RefusedDataDirCause.MODE,
+                        _ -> holdsIf(host.data().map(data -> !data.mode().endsWith("700")))),
+                new Rule(
+                        RefusedDataDirCause.BOTH,
+                        _ -> holdsIf(host.data().map(data -> data.hasMember() && data.hasProxy()))),
+                new Rule(WrongVersionCause.NEWER, _ -> fixedIf(hasClusterVersion() && hasChangedSince(line))),
+                new Rule(
+                        StartTimeoutCause.TIMED_OUT,
+                        _ -> fixedIf(host.symptoms().startSeconds() == 0 && hasChangedSince(line))));
+    }
+
+    /// etcd logs only the first file that it cannot open, so all count. If all look right and nothing has changed,
+    /// something else is in the way, such as SELinux.
+    private State checkFile(String path, LogLine line) {
+        var lookups = host.lookups();
+        if (!lookups.deniedPaths().isEmpty() || !lookups.missingPaths().isEmpty()) {
+            return State.HOLDS;
+        }
+        return fixedIf(hasChangedSince(line)
+                && !lookups.paths().isEmpty()
+                && (lookups.allowsPath(path) || !isInSettings(path)));
+    }
+
+    private boolean isInSettings(String path) {
+        return host.unit().stream()
+                .flatMap(unit -> Stream.of(
+                        unit.arguments().stream(),
+                        unit.environment().values().stream(),
+                        unit.configFile().map(HostView.ConfigFile::text).stream()))
+                .flatMap(texts -> texts)
+                .anyMatch(text -> text.contains(path));
+    }
+
+    private boolean isDataPath(String path) {
+        return Stream.concat(
+                        host.data().map(HostView.DataDirectory::path).stream(),
+                        host.unit().flatMap(HostView.UnitFacts::walDirectory).stream())
+                .anyMatch(directory -> (path + "/").startsWith(directory + "/"));
+    }
+
+    private State checkDataAccess(LogLine line) {
+        var lookups = host.lookups();
+        return Stream.of(HostLookups.Use.WRITE, HostLookups.Use.ENTER)
+                        .allMatch(use -> lookups.findPaths(use, HostLookups.Access.DENIED)
+                                .isEmpty())
+                ? fixedIf(hasChangedSince(line)
+                        && host.data()
+                                .filter(data -> lookups.allowsPath(data.path()))
+                                .isPresent())
+                : State.HOLDS;
+    }
+
+    private State checkProgram(String step, String path, LogLine line) {
+        return step.equals("USER")
+                ? holdsIf(host.lookups().hasUser().map(exists -> !exists))
+                : fixedIf(step.equals("EXEC")
+                        && host.lookups().allowsPath(path)
+                        && filesChangedSince(line).anyMatch(path::equals));
+    }
+
+    private boolean entersAllDirectories() {
+        var paths = host.lookups().paths();
+        return !paths.isEmpty()
+                && paths.stream()
+                        .allMatch(path ->
+                                path.use() != HostLookups.Use.ENTER || path.access() == HostLookups.Access.ALLOWED);
+    }
+
+    private boolean hasEnvironmentFiles() {
+        return host.hasUnit(unit -> setupFiles().keySet().containsAll(unit.environmentFiles()));
+    }
+
+    private State checkAddress(String wanted) {
+        var listening = host.unit().stream()
+                .flatMap(unit -> Stream.of("PEER", "CLIENT", "METRICS")
+                        .flatMap(port -> UnitUrls.of(unit, "ETCD_LISTEN_" + port + "_URLS").stream()))
+                .map(Url::host)
+                .toList();
+        if (!listening.isEmpty()
+                && listening.stream().allMatch(own -> own.matches("[0-9.]+|localhost") && !own.equals(wanted))) {
+            return State.MENDED;
+        }
+        return holdsIf(host.inspection()
+                .filter(_ -> host.unit().flatMap(HostView.UnitFacts::container).isEmpty())
+                .map(HostExam::addresses)
+                .filter(all -> !all.isEmpty())
+                .map(all -> !all.contains(wanted)));
+    }
+
+    private State checkDisks(Predicate<HostExam.FileSystem> isFaulty) {
+        if (host.disks().isEmpty()) {
+            return State.UNKNOWN;
+        }
+        return host.disks().stream().anyMatch(isFaulty) ? State.HOLDS : State.MENDED;
+    }
+
+    private State checkCommand(Predicate<EtcdCommand> isCorrected) {
+        return fixedIf(host.unit().flatMap(EtcdCommand::of).filter(isCorrected).isPresent());
+    }
+
+    private boolean hasClusterVersion() {
+        return host.seen()
+                .clusterVersion()
+                .flatMap(needed -> host.etcdVersion().filter(installed -> installed.compareTo(needed) >= 0))
+                .isPresent();
+    }
+
+    private boolean hasChangedSince(LogLine line) {
+        return filesChangedSince(line).findAny().isPresent()
+                || host.lookups().paths().stream()
+                        .anyMatch(path -> path.changed().isAfter(line.at()));
+    }
+
+    private Stream<String> filesChangedSince(LogLine line) {
+        return setupFiles().entrySet().stream()
+                .filter(file -> file.getValue().changed().isAfter(line.at()))
+                .map(Map.Entry::getKey)
+                .sorted();
+    }
+
+    private Map<String, HostTimes.File> setupFiles() {
+        return host.inspection().map(exam -> exam.timeline().files()).orElse(Map.of());
+    }
+
+    private static State holdsIf(Optional<Boolean> isFaulty) {
+        return isFaulty.map(faulty -> faulty ? State.HOLDS : State.MENDED).orElse(State.UNKNOWN);
+    }
+
+    private static State fixedIf(boolean isShown) {
+        return isShown ? State.MENDED : State.UNKNOWN;
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.certificates.MemberCertificate;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The host does not have an address that etcd's settings name: it has got another, or the settings are wrong.
+public final class LostAddressCause implements HostCause {
+
+    private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Code ADDRESS = new Code(
+            "address-missing",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"cannot assign requested address\", or its peers cannot connect.",
+            "Its URLs name an address that the host does not have, often because the host got a new one.",
+            "Give the host its address back. Or correct the URLs, then `fix peer url of X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(ADDRESS);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return ObservedMember.at(host.address(), host.seen())
+                .flatMap(member -> detectNewAddress(host, member))
+                .or(() -> detectWrongListenUrl(host))
+                .map(found -> routableAddresses(host).isEmpty()
+                        ? found
+                        : found.shownBy(host.evidence("The host has "
+                                + String.join(
+                                        ", ",
+                                        routableAddresses(host).stream()
+                                                .limit(5)
+                                                .toList()) + " now.")));
+    }
+
+    /// Whether the host has the address of its peer URL. Empty for a name, and if the addresses were not read.
+    public static Optional<Boolean> hasPeerAddress(ObservedMember member) {
+        return peerAddress(member)
+                .flatMap(own -> member.inspection()
+                        .map(HostExam::addresses)
+                        .filter(all -> !all.isEmpty())
+                        .map(all -> all.contains(own)));
+    }
+
+    private static Optional<String> peerAddress(ObservedMember member) {
+        return MemberCertificate.peerUrl(member).map(Url::host).filter(IPV4.asMatchPredicate());
+    }
+
+    /// Behind NAT no host has its address. So etcd must have failed over it, or be the only one that lacks it and be
+    /// cut off.
+    private static Optional<Finding> detectNewAddress(ObservedHost host, ObservedMember member) {
+        if (hasPeerAddress(member).orElse(true)) {
+            return Optional.empty();
+        }
+        var old = peerAddress(member).orElseThrow();
+        var failure = host.lastStart()
+                .find(PortOrLockCause.NOT_OURS)
+                .filter(line -> line.group(1).equals(old));
+        var isCutOff = host.symptoms().blockedPorts().stream()
+                        .anyMatch(blocked -> blocked.port().host().equals(old))
+                && member.others().stream()
+                        .flatMap(other -> hasPeerAddress(other).stream())
+                        .distinct()
+                        .toList()
+                        .equals(List.of(true));
+        var isListed = member.memberList().isEmpty()
+                || member.memberList().stream().anyMatch(entry -> entry.isAt(new Address(old)));
+        return routableAddresses(host).stream()
+                .filter(IPV4.asMatchPredicate())
+                .max(Comparator.comparingInt(
+                        address -> Arrays.mismatch(address.split("\\.", -1), old.split("\\.", -1))))
+                .filter(_ -> isListed && (failure.isPresent() || isCutOff))
+                .map(now -> ADDRESS.on(
+                                host.address(),
+                                "The host of " + old + " has a new address, " + now
+                                        + ", and etcd's settings name the old one.")
+                        .shownBy(
+                                failure.map(StartLog.Match::toEvidence).stream().toList())
+                        .meaning(HostCures.DATA_IS_FINE
+                                + (host.couldServe()
+                                        ? ""
+                                        : " The member list names " + old
+                                                + " too, and cannot be changed without a quorum."))
+                        .curedBy(adviseOnAddress(host, old, now)));
+    }
+
+    private static List<Cure> adviseOnAddress(ObservedHost host, String old, String now) {
+        var cures = new HostCures(host);
+        var back = "give the host its old address back, if no other host has " + old;
+        if (!host.couldServe()) {
+            return cures.repairByHand(back);
+        }
+        var isTls =
+                host.inspection().filter(exam -> !exam.certificates().isEmpty()).isPresent();
+        var all = new ArrayList<>(cures.repairByHand(
+                back + ". Or keep " + now + ": " + (isTls ? "have its certificates signed for that address, and " : "")
+                        + "write it into the listen and advertise URLs in " + cures.settingsFiles(),
+                cures.reloadCommands()));
+        // The member list knows it by the old address until this is done.
+        all.add(
+                host.quorum().isPresent() ? 1 : all.size(),
+                new Cure.Command(
+                        "If you keep " + now + ", correct the member list:", BotCommand.fixPeerUrl(new Address(old))));
+        return all;
+    }
+
+    private static Optional<Finding> detectWrongListenUrl(ObservedHost host) {
+        var cures = new HostCures(host);
+        return new StartErrorMatcher(host)
+                .find(
+                        PortOrLockCause.NOT_OURS,
+                        ADDRESS,
+                        line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
+                        _ -> cures.repairByHand(
+                                "correct the listen URLs in " + cures.settingsFiles()
+                                        + ". Or, if the host has lost that address and no other host has it, give it"
+                                        + " back",
+                                "ip address"));
+    }
+
+    private static List<String> routableAddresses(ObservedHost host) {
+        return host.inspection().map(HostExam::addresses).orElse(List.of()).stream()
+                .filter(address -> !address.matches("127\\..*|169\\.254\\..*|::1|fe80:.*"))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// A member that is up and about to run out of disk space.
+public final class LowDiskDetector implements Detector {
+    public static final Code CODE = new Code(
+            "disk-almost-full",
+            Layer.HOST,
+            Severity.WARNING,
+            "Nothing yet.",
+            "The disk has no room for the next two files of etcd's log.",
+            "Free space before etcd crashes.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedHost.all(seen)
+                .filter(ObservedHost::isUp)
+                .flatMap(host -> host.disks().stream()
+                        .filter(disk ->
+                                disk.freeBytes() < 2 * FullDiskCause.LOG_FILE || FullDiskCause.lacksInodes(disk))
+                        .limit(1)
+                        .map(disk -> toFinding(host, disk)))
+                .toList();
+    }
+
+    private static Finding toFinding(ObservedHost host, HostExam.FileSystem disk) {
+        return CODE.on(host.address(), "The disk for etcd's data on " + host.address() + " is almost full.")
+                .shownBy(FullDiskCause.describeUsage(disk, host))
+                .meaning("etcd still serves there. It crashes when it next needs space and finds none.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", " + FullDiskCause.adviseCleanup(disk, host) + ".",
+                        FullDiskCause.usageCommand(disk)));
+    }
+}

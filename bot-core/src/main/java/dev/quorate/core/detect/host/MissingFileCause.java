@@ -1,0 +1,254 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.HostLookups;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A start fails over something that the host lacks: a file, a user, the program or its image.
+public final class MissingFileCause implements HostCause {
+    static final Pattern CLOSED = Pattern.compile("open " + StartLog.PATH + ": permission denied");
+    static final Pattern ABSENT = Pattern.compile("open " + StartLog.PATH + ": no such file or directory");
+    static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
+    private static final Pattern NO_PAIR = Pattern.compile(
+            "tls: (failed to find .{0,60}PEM .{0,120}|failed to parse private key|found a certificate rather than a key"
+                    + "|private key( type)? does not match)");
+    private static final Pattern HALF_PAIR = Pattern.compile("KeyFile and CertFile must both be present");
+    static final Pattern NO_USER = Pattern.compile("status=217/USER");
+    static final Pattern NO_PROGRAM = Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartLog.PATH + ":");
+    static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
+    private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
+    private static final Pattern OTHER_CPU = Pattern.compile("[Ee]xec format error");
+    private static final Pattern UNSUPPORTED_CPU =
+            Pattern.compile("without ETCD_UNSUPPORTED_ARCH=\\w+ set|ETCD_UNSUPPORTED_ARCH is not set");
+    private static final Pattern NO_IMAGE = Pattern.compile(
+            "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
+    static final Pattern NO_ACCESS =
+            Pattern.compile("(cannot access data directory|failed to open database|mkdir /).{0,400}permission denied");
+    private static final Code DENIED = newCode(
+            "file-not-readable",
+            "etcd exits with \"permission denied\", often after certificates were renewed.",
+            "etcd's user may not open a file, or SELinux forbids it.",
+            "Let etcd's user open it.");
+    private static final Code MISSING = newCode(
+            "file-missing",
+            "etcd exits with \"no such file or directory\".",
+            "A certificate, a key or a file of settings is gone.",
+            "Put the file back, or correct the setting that names it.");
+    private static final Code PAIR = newCode(
+            "key-mismatch",
+            "etcd exits with \"private key does not match public key\".",
+            "A certificate and its key do not belong together, or one of them is empty, not set, or given for the"
+                    + " other.",
+            "Put the right pair in place, or correct the setting.");
+    private static final Code PROGRAM = newCode(
+            "cannot-run-program",
+            "The unit fails before etcd logs a line.",
+            "The program, its image, its user or a directory that the unit names is missing. Or the program does not"
+                    + " suit the CPU.",
+            "Install or create what is missing.");
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DENIED, MISSING, PAIR, PROGRAM);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return detectBadProgram(host)
+                .or(() -> detectBadFile(dropDataLines(host)))
+                .or(() -> detectDeniedData(host));
+    }
+
+    /// A file that is missing from the data directory is no fault of the host: a new member gets all of them.
+    private static ObservedHost dropDataLines(ObservedHost host) {
+        var own = Stream.of(
+                        host.data().map(DataDirectory::path),
+                        host.unit().flatMap(unit -> unit.setting("ETCD_DATA_DIR")),
+                        host.unit().flatMap(unit -> unit.setting("ETCD_WAL_DIR")))
+                .flatMap(Optional::stream)
+                .filter(path -> !path.isEmpty())
+                .toList();
+        var lines = host.lastStart().lines().stream()
+                .filter(line -> !line.text().contains("/member/")
+                        && own.stream().noneMatch(path -> line.text().contains("open " + path + "/")))
+                .toList();
+        return new ObservedHost(host.seen(), host.health(), host.view(), new StartLog(lines));
+    }
+
+    private static Optional<Finding> detectBadFile(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var cures = new HostCures(host);
+        var pairs = TlsKeyPairs.of(host);
+        return detectUnopenedFile(host)
+                .or(() -> errors.find(
+                        NO_SETTINGS,
+                        MISSING,
+                        _ -> "systemd cannot read a file with its settings",
+                        _ -> cures.repairByHand("put back "
+                                + host.unit()
+                                        .map(unit -> String.join(" and ", unit.environmentFiles()))
+                                        .filter(files -> !files.isEmpty())
+                                        .orElse("the file that EnvironmentFile= names"))))
+                .or(() -> errors.find(
+                        NO_PAIR,
+                        PAIR,
+                        line -> pairs.explainError(line.group(0)),
+                        line -> cures.repairByHand(
+                                pairs.adviseOnError(line.group(0), cures.settingsFiles()), pairs.compareCommands())))
+                .or(() -> errors.find(
+                        HALF_PAIR,
+                        PAIR,
+                        _ -> "a port with TLS lacks the setting for its certificate or for its key",
+                        _ -> cures.editSettings(
+                                "set both cert-file and key-file, and both peer-cert-file and peer-key-file,")));
+    }
+
+    /// etcd logs only the first file that it cannot open. Where the host shows them, all are named.
+    private static Optional<Finding> detectUnopenedFile(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var cures = new HostCures(host);
+        var now = host.lookups();
+        if (!now.deniedPaths().isEmpty() || !now.missingPaths().isEmpty()) {
+            var code = now.deniedPaths().isEmpty() ? MISSING : DENIED;
+            return errors.find(CLOSED, code, _ -> describeUnopened(host), _ -> adviseFileAccess(host))
+                    .or(() -> errors.find(ABSENT, code, _ -> describeUnopened(host), _ -> adviseFileAccess(host)));
+        }
+        return errors.find(
+                        CLOSED,
+                        DENIED,
+                        line -> now.allowsPath(line.group(1))
+                                ? "it was denied " + line.group(1) + ", which its user may read now"
+                                : host.user() + " may not open " + line.group(1),
+                        line -> adviseOnDenial(host, line.group(1)))
+                .or(() -> errors.find(
+                        ABSENT,
+                        MISSING,
+                        line -> now.allowsPath(line.group(1))
+                                ? "it did not find " + line.group(1) + ", which is there now"
+                                : "there is no " + line.group(1),
+                        line -> cures.editSettings(
+                                now.allowsPath(line.group(1))
+                                        ? "check whether a setting such as ProtectHome= or PrivateTmp= hides that file"
+                                        : "put that file back, or correct the setting that names it")));
+    }
+
+    private static List<Cure> adviseOnDenial(ObservedHost host, String path) {
+        var cures = new HostCures(host);
+        var allow =
+                "let the user " + host.user() + " read that file, and check that it may enter each directory above it";
+        return host.lookups().allowsPath(path)
+                ? cures.repairByHand("check what SELinux, AppArmor and the unit's sandbox allow", "ls -lZ " + path)
+                : cures.repairByHand(allow, "setfacl -m u:" + host.user() + ":r " + path, "namei -l " + path);
+    }
+
+    private static String describeUnopened(ObservedHost host) {
+        var now = host.lookups();
+        var clauses = new ArrayList<String>();
+        if (!now.deniedPaths().isEmpty()) {
+            clauses.add(host.user() + " may not open " + Amounts.list(now.deniedPaths()));
+        }
+        if (!now.missingPaths().isEmpty()) {
+            clauses.add("there is no " + String.join(" and no ", now.missingPaths()));
+        }
+        return String.join(", and ", clauses);
+    }
+
+    private static List<Cure> adviseFileAccess(ObservedHost host) {
+        var now = host.lookups();
+        var cures = new HostCures(host);
+        if (now.deniedPaths().isEmpty()) {
+            return cures.editSettings("put back what is missing, or correct the setting that names it");
+        }
+        return cures.repairByHand(
+                (now.missingPaths().isEmpty() ? "" : "put back what is missing, and ") + "give the user " + host.user()
+                        + " access, with chown or with setfacl from the package acl",
+                Stream.concat(
+                                grantCommand(host, HostLookups.Use.ENTER, "x"),
+                                grantCommand(host, HostLookups.Use.READ, "r"))
+                        .toArray(String[]::new));
+    }
+
+    private static Stream<String> grantCommand(ObservedHost host, HostLookups.Use use, String right) {
+        var paths = host.lookups().findPaths(use, HostLookups.Access.DENIED);
+        return paths.isEmpty()
+                ? Stream.empty()
+                : Stream.of("setfacl -m u:" + host.user() + ":" + right + " " + String.join(" ", paths));
+    }
+
+    /// The owner is right, or [WrongOwnerCause] would have said so.
+    private static Optional<Finding> detectDeniedData(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var check = "check the modes, the owners and the SELinux labels on the way to the data";
+        return host.data()
+                .map(DataDirectory::path)
+                .flatMap(path -> errors.find(
+                        NO_ACCESS,
+                        DENIED,
+                        _ -> "it was denied access to " + path,
+                        _ -> new HostCures(host)
+                                .repairByHand(check, "namei -l " + path + "/member/snap/db", "ls -ldZ " + path)));
+    }
+
+    private static Optional<Finding> detectBadProgram(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var cures = new HostCures(host);
+        return errors.find(
+                        NO_USER,
+                        PROGRAM,
+                        _ -> "its unit runs it as the user " + host.user() + ", and the host has no such user",
+                        _ -> cures.editSettings("create that user, or correct User="))
+                .or(() -> errors.find(
+                        NO_DIRECTORY,
+                        PROGRAM,
+                        _ -> "systemd cannot enter the unit's working directory",
+                        _ -> cures.editSettings("create that directory for the user " + host.user()
+                                + ", or correct WorkingDirectory=")))
+                .or(() -> errors.find(
+                        NO_SANDBOX,
+                        PROGRAM,
+                        _ -> "systemd cannot set up the unit's mounts",
+                        _ -> cures.editSettings(
+                                "create the path that the log names, or correct ReadWritePaths= and its like")))
+                .or(() -> errors.find(
+                        OTHER_CPU,
+                        PROGRAM,
+                        _ -> "its program is damaged, or built for another kind of CPU",
+                        _ -> cures.repairByHand(
+                                "install the etcd or the image that is built for this CPU", "uname -m")))
+                .or(() -> errors.find(
+                        UNSUPPORTED_CPU,
+                        PROGRAM,
+                        _ -> "this version runs on the host's kind of CPU only if it is told to",
+                        _ -> cures.editSettings(
+                                "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names")))
+                .or(() -> errors.find(
+                        NO_PROGRAM,
+                        PROGRAM,
+                        line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
+                        line -> cures.repairByHand(
+                                "install that program, or make it executable", "ls -lL " + line.group(2))))
+                .or(() -> errors.find(
+                        NO_IMAGE,
+                        PROGRAM,
+                        _ -> "its image cannot be pulled",
+                        _ -> cures.editSettings("pull or load the image, or correct its name")));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The kernel killed etcd for its memory, or Go could not allocate any more.
+public final class OutOfMemoryCause implements HostCause {
+    private static final Pattern KILLED =
+            Pattern.compile("Killed process \\d+ \\(etcd|OOM killer|'oom-kill'|systemd-oomd killed");
+    private static final Pattern STARVED = Pattern.compile(
+            "(runtime|fatal error): out of memory|cannot allocate memory|failed to reserve \\w+ summary memory");
+    private static final Code CODE = new Code(
+            "out-of-memory",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd is OOM-killed, or exits with \"out of memory\", often at each start.",
+            "The host or the unit has less memory than the data needs.",
+            "Raise the limit, or give the host more memory.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var killed = host.lastStart().findEvidence(KILLED);
+        var starved = host.lastStart().findEvidence(STARVED);
+        var wasKilled = !killed.isEmpty() || host.symptoms().result().equals("oom-kill");
+        if (host.isStopped() || (!wasKilled && starved.isEmpty())) {
+            return Optional.empty();
+        }
+        var memory = host.inspection().flatMap(HostExam::memory);
+        var limit = memory.flatMap(OutOfMemoryCause::findTightestLimit);
+        var finding = CODE.on(
+                        host.address(),
+                        "etcd on " + host.address() + (wasKilled ? " was OOM-killed: it" : "") + " ran out of memory.")
+                .shownBy(killed)
+                .shownBy(starved)
+                .shownBy(memory.map(found -> host.evidence(describeMemory(host, found, limit))).stream()
+                        .toList())
+                .meaning("Its data is not the fault. A new member would load the same data into the same memory.")
+                .curedBy(adviseOnMemory(host, limit));
+        return host.lastStart()
+                .find(KILLED)
+                .or(() -> host.lastStart().find(STARVED))
+                .map(line -> new LoggedFaultCheck(host).confirm(line.line(), finding, finding.summary()))
+                .orElse(Optional.of(finding));
+    }
+
+    private static Optional<Map.Entry<String, Long>> findTightestLimit(HostExam.Memory memory) {
+        return memory.limits().entrySet().stream()
+                .filter(limit -> limit.getValue() < memory.bytes() || isAddressSpace(limit.getKey()))
+                .min(Map.Entry.comparingByValue());
+    }
+
+    /// These limits count what is merely mapped, and etcd maps far more than it uses.
+    private static boolean isAddressSpace(String limit) {
+        return limit.startsWith("Limit");
+    }
+
+    private static String describeMemory(
+            ObservedHost host, HostExam.Memory memory, Optional<Map.Entry<String, Long>> limit) {
+        return limit.map(found -> found.getKey() + " allows etcd " + Amounts.bytes(found.getValue()) + ". ")
+                        .orElse("")
+                + "The host has " + Amounts.bytes(memory.availableBytes()) + " of " + Amounts.bytes(memory.bytes())
+                + " available."
+                + host.databaseBytes()
+                        .map(bytes -> " The database has " + Amounts.bytes(bytes) + ".")
+                        .orElse("");
+    }
+
+    private static List<Cure> adviseOnMemory(ObservedHost host, Optional<Map.Entry<String, Long>> limit) {
+        var cures = new HostCures(host);
+        var unit = host.unit();
+        if (unit.isPresent() && limit.isPresent() && !limit.get().getKey().equals("memory.max")) {
+            var name = limit.get().getKey();
+            return isAddressSpace(name)
+                    ? cures.overrideUnit(unit.get(), "lift the unit's memory limit", name + "=infinity")
+                    : cures.overrideUnit(
+                            unit.get(),
+                            "double the unit's memory limit",
+                            name + "=" + 2 * limit.get().getValue());
+        }
+        var ofContainer = unit.flatMap(UnitFacts::container)
+                .map(_ ->
+                        "raise the container's memory limit in " + cures.settingsFiles() + " if it has one. Otherwise ")
+                .orElse("");
+        return cures.repairByHand(
+                ofContainer + "see what else takes the memory, or give the host more",
+                "ps -eo rss,comm --sort=-rss | head");
+    }
+}

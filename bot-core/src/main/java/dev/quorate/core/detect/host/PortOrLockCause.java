@@ -1,0 +1,91 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd cannot open its ports, or another etcd holds its data.
+public final class PortOrLockCause implements HostCause {
+    /// An address as etcd prints it, also IPv6, and its port.
+    static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
+
+    static final Pattern TAKEN = Pattern.compile(LISTEN + "address already in use");
+
+    static final Pattern NOT_OURS = Pattern.compile(LISTEN + "cannot assign requested address");
+    private static final Pattern LOCKED = Pattern.compile(
+            "file already locked|is flocked by another process|another etcd process is (using|running)");
+    private static final Code PORT = new Code(
+            "port-taken",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"address already in use\".",
+            "Another process listens at one of its ports, often a second etcd.",
+            "Stop that process.");
+
+    private static final Code LOCK = new Code(
+            "data-locked",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd hangs at its start, or exits with \"file already locked\".",
+            "Another process has the data open.",
+            "Stop that process.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(PORT, LOCK);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return detectTakenPort(host).or(() -> detectLockedData(host));
+    }
+
+    private static Optional<Finding> detectTakenPort(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        return errors.find(
+                TAKEN, PORT, line -> describeHolder(host, line.group(2)), line -> adviseStop(host, line.group(2)));
+    }
+
+    private static String describeHolder(ObservedHost host, String port) {
+        var process = findPortHolder(host, port)
+                .map(found -> "process " + found.pid() + " (" + Formats.printable(found.program()) + ")");
+        return process.orElse("another process") + " listens at port " + port;
+    }
+
+    private static List<Cure> adviseStop(ObservedHost host, String port) {
+        var show = findPortHolder(host, port)
+                .map(found -> "systemctl status " + found.pid())
+                .orElse("ss -ltnp 'sport = :" + port + "'");
+        return new HostCures(host).repairByHand("see what that process is, and stop it if you do not need it", show);
+    }
+
+    /// The unit's own etcd is not in its way.
+    static Optional<HostExam.Listener> findPortHolder(ObservedHost host, String port) {
+        return host.inspection().stream()
+                .flatMap(exam -> exam.listeners().stream())
+                .filter(listener -> listener.port() == Integer.parseInt(port))
+                .filter(listener -> !host.hasUnit(unit -> unit.mainPid() == listener.pid()))
+                .findFirst();
+    }
+
+    private static Optional<Finding> detectLockedData(ObservedHost host) {
+        return new StartErrorMatcher(host)
+                .find(
+                        LOCKED,
+                        LOCK,
+                        _ -> "another process has its data open",
+                        _ -> new HostCures(host)
+                                .repairByHand(
+                                        "see which process that is, and stop it if you do not need it", "lslocks"));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd comes up, but its message that it is ready never reaches systemd, which ends the start at its timeout. A
+/// longer timeout would only hide that. The member serves for most of each attempt, so it is found both up and down.
+public final class ReadyNotificationCause implements HostCause {
+    /// systemd hears the message at once. Within this time a start may have been only just too slow.
+    private static final Duration HEARD = Duration.ofSeconds(3);
+
+    private static final Pattern FATE =
+            Pattern.compile("start operation timed out|^Start(ing|ed) |[Mm]ain process exited|Failed with result");
+    private static final String CAUSE =
+            "The unit has Type=notify, and a shell or a container stands between systemd and etcd.";
+    private static final String CURE = "Set NotifyAccess=all, or Type=simple.";
+    private static final Code ENDED = new Code(
+            "ready-not-heard",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd logs \"ready to serve client requests\", then systemd logs \"start operation timed out\".",
+            CAUSE,
+            CURE);
+    private static final Code PENDING = new Code(
+            "unit-stays-activating",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd serves, but `systemctl start` hangs.",
+            CAUSE,
+            CURE);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(ENDED);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var fates = findSystemdLines(host);
+        // A later start that has ended without coming up has a cause of its own.
+        var endedAgain = fates.stream()
+                .dropWhile(line -> !line.text().startsWith("Starting "))
+                .anyMatch(line -> !line.text().startsWith("Starting "));
+        if (host.isStopped()
+                || endedAgain
+                || fates.isEmpty()
+                || !fates.getFirst().text().contains("timed out")) {
+            return Optional.empty();
+        }
+        var timeout = fates.getFirst();
+        return host.unit()
+                .flatMap(unit -> findReadyLine(host, timeout.at())
+                        .map(ready -> ENDED.on(
+                                        host.address(),
+                                        "etcd comes up on " + host.address()
+                                                + ", but systemd does not hear that it is ready, and stops it.")
+                                .shownBy(Clue.logged(ready), Clue.logged(timeout))
+                                .meaning("Its data needs no replacement. A longer timeout would only hide the fault.")
+                                .curedBy(new HostCures(host)
+                                        .overrideUnit(unit, describeFix(unit), fixingSetting(unit)))));
+    }
+
+    /// Finds the same fault while the member serves.
+    public static final class WhileUpDetector implements Detector {
+        @Override
+        public List<Code> codes() {
+            return List.of(PENDING);
+        }
+
+        @Override
+        public List<Finding> in(ClusterState seen) {
+            return ObservedHost.all(seen)
+                    .filter(host -> host.isUp()
+                            && host.symptoms().startSeconds() > 0
+                            && findSystemdLines(host).isEmpty())
+                    .flatMap(host -> detectWhileUp(host).stream())
+                    .toList();
+        }
+    }
+
+    private static Optional<Finding> detectWhileUp(ObservedHost host) {
+
+        return host.unit()
+                .filter(unit -> !unit.isPod() && unit.subState().equals("start"))
+                .flatMap(unit -> findReadyLine(host, host.hostTime())
+                        .map(ready -> PENDING.on(
+                                        host.address(),
+                                        "etcd serves on " + host.address()
+                                                + ", but systemd has not heard that it is ready.")
+                                .shownBy(Clue.logged(ready), host.evidence(unit.name() + " is still activating."))
+                                .meaning("systemd stops it " + host.symptoms().startSeconds()
+                                        + " s after each start (TimeoutStartSec).")
+                                .curedBy(new Cure.ByHand(
+                                        "On " + host.address() + ", " + describeFix(unit)
+                                                + ". That takes effect at the next start.",
+                                        HostCures.dropInCommands(unit, fixingSetting(unit))))));
+    }
+
+    /// What systemd has said about the unit since etcd last became ready.
+    private static List<LogLine> findSystemdLines(ObservedHost host) {
+        return StartLog.sinceReady(host.view(), host.seen()).lines().stream()
+                .filter(line -> FATE.matcher(line.text()).find())
+                .toList();
+    }
+
+    private static Optional<LogLine> findReadyLine(ObservedHost host, Instant time) {
+        return new StartLog(host.log())
+                .find(StartLog.READY)
+                .map(StartLog.Match::line)
+                .filter(ready -> ready.at().plus(HEARD).isBefore(time));
+    }
+
+    /// A shell hands systemd's socket on to etcd. A container, sudo or a script may not.
+    private static boolean canNotify(UnitFacts unit) {
+        return unit.container().isEmpty()
+                && unit.shellText()
+                        .filter(text -> !Pattern.compile("\\b(sudo|su|runuser|env)\\b")
+                                .matcher(text)
+                                .find())
+                        .isPresent();
+    }
+
+    private static String describeFix(UnitFacts unit) {
+        return canNotify(unit)
+                ? "let systemd hear etcd through the shell that starts it"
+                : "tell systemd not to wait for that message";
+    }
+
+    private static String fixingSetting(UnitFacts unit) {
+        return canNotify(unit) ? "NotifyAccess=all" : "Type=simple";
+    }
+}

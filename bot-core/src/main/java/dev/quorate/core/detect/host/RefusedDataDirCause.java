@@ -1,0 +1,63 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd refuses its data directory, although the data in it may be whole.
+public final class RefusedDataDirCause implements HostCause {
+    static final Pattern MODE = Pattern.compile("cannot access data directory.{0,400}without desired file permission");
+    static final Pattern BOTH = Pattern.compile("[Bb]oth member and proxy directories exist");
+    private static final Code OPEN = new Code(
+            "data-directory-mode",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"exist without desired file permission\" after an upgrade.",
+            "Some releases of 3.3 and 3.4 start only if the data directory has mode 700.",
+            "`chmod 700` on the directory.");
+    private static final Code PROXY = new Code(
+            "member-and-proxy",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"both member and proxy directories exist\".",
+            "etcd once ran as a proxy in a member's data directory.",
+            "Move `proxy` out of the data directory.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(OPEN, PROXY);
+    }
+
+    /// Without a log, `member` is the leftover, and the host may be meant as a proxy.
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var errors = new StartErrorMatcher(host);
+        var cures = new HostCures(host);
+        return host.data().flatMap(data -> {
+            var extra = host.hasWal() ? "proxy" : "member";
+            return errors.find(
+                            MODE,
+                            OPEN,
+                            _ -> "this version wants mode 700 on " + data.path(),
+                            _ -> cures.repairByHand(
+                                    "close that directory to other users",
+                                    "chmod 700 " + Formats.shellWord(data.path())))
+                    .or(() -> errors.find(
+                            BOTH,
+                            PROXY,
+                            _ -> data.path() + " holds both a member's and a proxy's directory",
+                            _ -> cures.repairByHand(
+                                    "rename the directory " + extra + ", which holds no log",
+                                    "mv -nT " + Formats.shellWord(data.path() + "/" + extra) + " "
+                                            + Formats.shellWord(data.path() + "/unused-" + extra))));
+        });
+    }
+}

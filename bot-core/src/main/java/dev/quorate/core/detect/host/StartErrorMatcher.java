@@ -1,0 +1,34 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Makes findings of the lines with which a start failed.
+record StartErrorMatcher(ObservedHost host) {
+
+    /// `why` gives a clause. [LoggedFaultCheck] decides whether the line still holds.
+    Optional<Finding> find(
+            Pattern pattern,
+            Code code,
+            Function<StartLog.Match, String> why,
+            Function<StartLog.Match, List<Cure>> cures) {
+        var at = host.address();
+        return host.lastStart().find(pattern).flatMap(line -> {
+            var cause = why.apply(line) + ".";
+            var finding = code.on(at, "etcd does not start on " + at + ": " + cause)
+                    .shownBy(line.toEvidence())
+                    .meaning(HostCures.DATA_IS_FINE)
+                    .curedBy(cures.apply(line));
+            var past = "The last start of etcd on " + at + " failed. The cause at that time was: " + cause;
+            return new LoggedFaultCheck(host).confirm(line.line(), finding, past);
+        });
+    }
+}

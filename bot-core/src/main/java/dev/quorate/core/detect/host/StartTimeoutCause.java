@@ -1,0 +1,73 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// systemd ends etcd before it has loaded its data. Without a quorum a start never completes, however long systemd
+/// waits, and neither does one whose peers refuse it.
+public final class StartTimeoutCause implements HostCause {
+    static final Pattern TIMED_OUT = Pattern.compile("start(-pre)? operation timed out");
+    private static final Pattern END = Pattern.compile("Failed with result '([\\w-]+)'");
+    private static final Pattern REFUSED = Pattern.compile("tls: |x509: |cluster ID mismatch");
+    private static final Code CODE = new Code(
+            "start-timeout",
+            Layer.HOST,
+            Severity.WARNING,
+            "systemd logs \"start operation timed out\" at each start.",
+            "etcd needs longer for its data than TimeoutStartSec allows.",
+            "Let systemd wait.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var seconds = host.symptoms().startSeconds();
+        if (host.quorum().isEmpty() || !host.hasWal() || seconds == 0 || host.isStopped() || cannotJoin(host)) {
+            return Optional.empty();
+        }
+        // Each attempt takes long, so the end of the one before is all there is to see for most of the time.
+        var ends = StartLog.sinceReady(host.view(), host.seen());
+        var timedOut = ends.find(END)
+                .map(end ->
+                        end.group(1).equals("timeout") && ends.find(TIMED_OUT).isPresent())
+                .orElse(ends.find(TIMED_OUT).isPresent());
+        var past = "systemd ended etcd on " + host.address() + " before it had come up. TimeoutStartSec is " + seconds
+                + " s now.";
+        return host.unit()
+                .filter(unit -> !unit.activeState().equals("active")
+                        && host.lastStart().find(REFUSED).isEmpty())
+                .filter(_ -> timedOut || host.symptoms().result().equals("timeout"))
+                .map(unit -> CODE.on(
+                                host.address(),
+                                "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
+                                        + " s (TimeoutStartSec).")
+                        .shownBy(ends.findEvidence(TIMED_OUT))
+                        .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
+                                + " the same time.")
+                        .curedBy(new HostCures(host)
+                                .overrideUnit(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")))
+                .flatMap(finding -> ends.find(TIMED_OUT)
+                        .map(line -> new LoggedFaultCheck(host).confirm(line.line(), finding, past))
+                        .orElse(Optional.of(finding)));
+    }
+
+    /// A member whose data the cluster lacks waits in vain, however long systemd lets it.
+    private static boolean cannotJoin(ObservedHost host) {
+        return host.quorum()
+                .filter(health -> new Copies(host.seen(), health).unique().contains(host.address()))
+                .isPresent();
+    }
+}

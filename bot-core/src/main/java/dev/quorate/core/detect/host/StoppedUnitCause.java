@@ -1,0 +1,152 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.data.DataLossCures;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.detect.start.StartGate;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Mask;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
+public final class StoppedUnitCause implements HostCause {
+    private static final Pattern STOPPED = Pattern.compile("^Stopp(ed|ing) ");
+    private static final Pattern LIMIT = Pattern.compile("[Ss]tart request repeated too quickly");
+    private static final Pattern KILLED = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
+    private static final Pattern DEPENDENCY = Pattern.compile("^Dependency failed for ");
+    private static final Pattern PANIC = Pattern.compile("panic");
+    private static final Pattern ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+
+    private static final Code BY_PERSON = newCode(
+            "stopped",
+            "The unit is inactive.",
+            "Somebody stopped etcd, or nothing started it at the boot.",
+            "Start the member.");
+    private static final Code MASKED = newCode(
+            "masked",
+            "systemctl start says that the unit is masked.",
+            "Somebody masked the unit.",
+            "Find out why. Then unmask the unit and start the member.");
+    private static final Code START_LIMIT = newCode(
+            "start-limit-hit",
+            "systemd logs \"Start request repeated too quickly\".",
+            "etcd failed several times in a row, and systemd stopped trying.",
+            "Start the member. That resets the limit.");
+    private static final Code NOT_RESTARTED = newCode(
+            "not-restarted",
+            "The unit has failed and stays down.",
+            "etcd was killed, or exited over a fault that is gone, and systemd does not restart it.",
+            "Start the member.");
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.PROCESS, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(BY_PERSON, MASKED, START_LIMIT, NOT_RESTARTED);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.unit()
+                .filter(unit -> (unit.stopped() || (unit.crashLoops() && new LoggedFaultCheck(host).isFixed()))
+                        && host.isMember()
+                        && !host.isHeldByPlan())
+                .flatMap(unit -> unit.masked() ? Optional.of(maskedFinding(host, unit)) : detectStartable(host, unit));
+    }
+
+    private static Finding maskedFinding(ObservedHost host, UnitFacts unit) {
+
+        return MASKED.on(
+                        host.address(),
+                        unit.name() + " is masked on " + host.address() + ", so nothing can start etcd.")
+                .shownBy(findStopLines(host))
+                .meaning("Somebody did that on purpose. While it is masked I cannot see its settings or its data.")
+                .curedBy(
+                        new Cure.ByHand(
+                                "Find out why it was masked. If that is over, unmask it on " + host.address() + ".",
+                                Mask.lift(unit)),
+                        new HostCures(host).startMember("Then start etcd."));
+    }
+
+    private static Optional<Finding> detectStartable(ObservedHost host, UnitFacts unit) {
+        var log = host.lastStart();
+        var isMended = new LoggedFaultCheck(host).isFixed();
+        if (!DataLossCures.isSafeToStart(host) || (log.find(PANIC).isPresent() && !isMended)) {
+            return Optional.empty();
+        }
+        return explainStop(host, unit, isMended)
+                .map(finding -> addCure(isMended ? finding : finding.shownBy(log.findEvidence(ERROR)), host));
+    }
+
+    private static Finding addCure(Finding finding, ObservedHost host) {
+        var intact = "Its data is there, so it needs no replacement.";
+        var cures = new HostCures(host);
+        var start = cures.startMember("Start etcd with the data that it has.");
+        return switch (StartGate.forecast(StartRequest.toRejoin(host.address(), host.seen()), host.seen())) {
+            case StartVerdict.Safe _, StartVerdict.Unknown _ ->
+                finding.meaning(intact).curedBy(start);
+            case StartVerdict.Final last ->
+                finding.meaning(intact + " " + last.why() + " " + last.instead())
+                        .curedBy(start);
+            case StartVerdict.Unsafe(var reason, var why, var remedy) ->
+                switch (reason) {
+                    case DATA -> finding.meaning(why + " Keep etcd stopped there.");
+                    case SETTINGS ->
+                        finding.meaning(intact + " " + why)
+                                .curedBy(remedy.cures())
+                                .curedBy(cures.startMember("Then start etcd."));
+                };
+        };
+    }
+
+    private static Optional<Finding> explainStop(ObservedHost host, UnitFacts unit, boolean isMended) {
+        var log = host.lastStart();
+        var at = host.address();
+        if (host.isStopped()) {
+            var stop = findStopLines(host);
+            var failed = log.findEvidence(DEPENDENCY);
+            var how = !failed.isEmpty()
+                    ? " was not started because a unit that it needs failed."
+                    : stop.isEmpty() && !unit.startsAtBoot() ? " is stopped, and not enabled at boot." : " is stopped.";
+            return Optional.of(
+                    BY_PERSON.on(at, unit.name() + " on " + at + how).shownBy(failed.isEmpty() ? stop : failed));
+        }
+        if (host.symptoms().result().equals("start-limit-hit")
+                || log.find(LIMIT).isPresent()) {
+            return Optional.of(START_LIMIT
+                    .on(at, "systemd gave up on " + unit.name() + " on " + at + " after too many starts in a row.")
+                    .shownBy(log.findEvidence(LIMIT)));
+        }
+        if (log.find(KILLED).isPresent()) {
+            return Optional.of(NOT_RESTARTED
+                    .on(at, "etcd on " + at + " was killed, and systemd does not restart it.")
+                    .shownBy(log.findEvidence(KILLED)));
+        }
+
+        return isMended
+                ? Optional.of(NOT_RESTARTED.on(
+                        at,
+                        "etcd on " + at + " exited over a fault that is gone, and systemd "
+                                + (unit.stopped() ? "does not restart it." : "has not restarted it yet.")))
+                : Optional.empty();
+    }
+
+    /// Of a pod, these are the lines about kubelet.
+    private static List<Clue> findStopLines(ObservedHost host) {
+        return (host.hasUnit(UnitFacts::isPod) ? new StartLog(host.log()) : host.lastStart()).findEvidence(STOPPED);
+    }
+}

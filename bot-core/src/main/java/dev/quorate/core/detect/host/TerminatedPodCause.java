@@ -1,0 +1,54 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
+/// for the others passes no probe.
+public final class TerminatedPodCause implements HostCause {
+    private static final Pattern SIGNAL = Pattern.compile("received signal; shutting down|received terminated signal");
+    private static final Code CODE = new Code(
+            "pod-terminated",
+            Layer.HOST,
+            Severity.WARNING,
+            "The pod is in CrashLoopBackOff, and its log ends with \"received signal; shutting down\".",
+            "kubelet ends it: a probe fails, or kubelet and containerd use different cgroup drivers.",
+            "Give the probe more time, or set SystemdCgroup = true for containerd.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var isRestarted = host.hasUnit(unit -> unit.isPod() && unit.crashLoops() && !unit.masked());
+        var signal = host.lastStart().findEvidence(SIGNAL);
+        if (signal.isEmpty() || !isRestarted || !host.couldServe()) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        return Optional.of(CODE.on(at, "etcd on " + at + " did not crash: it was told to shut down.")
+                .shownBy(signal)
+                .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe fails, or"
+                        + " kubelet and containerd use different cgroup drivers.")
+                .curedBy(new Cure.ByHand(
+                        "On " + at + ", look for failed probes. If there are some, raise their failureThreshold in "
+                                + Container.MANIFEST + ".",
+                        "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"))
+                .curedBy(new Cure.ByHand(
+                        "If there are none, compare the drivers. With kubelet's driver systemd, containerd needs"
+                                + " SystemdCgroup = true.",
+                        "grep cgroupDriver /var/lib/kubelet/config.yaml",
+                        "containerd config dump | grep SystemdCgroup")));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/// The disk for the data is configured and not mounted, so etcd finds the empty directory below it.
+
+public final class UnmountedDiskCause implements HostCause {
+    private static final Code CODE = new Code(
+            "disk-not-mounted",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd is down after a boot, and its data directory looks empty.",
+            "The disk for the data is not mounted.",
+            "Mount the disk. The member needs no replacement.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.symptoms().absentMounts().stream()
+                .findFirst()
+                .map(mount -> CODE.on(
+                                host.address(), "The disk for etcd's data is not mounted on " + host.address() + ".")
+                        .shownBy(host.evidence(describeMount(mount)))
+                        .meaning("Its data is probably still on that disk. Do not rebuild the member without it: the"
+                                + " next mount would bring the old data back.")
+                        .curedBy(adviseMount(host, mount)));
+    }
+
+    static String describeMount(Symptoms.AbsentMount mount) {
+        return mount.source() + " puts " + mount.device() + " at " + mount.directory()
+                + ", and nothing is mounted there.";
+    }
+
+    private static List<Cure> adviseMount(ObservedHost host, Symptoms.AbsentMount mount) {
+        if (!mount.present()) {
+            return List.of(new Cure.ByHand(
+                    "The device " + mount.device() + " is missing. Attach it to " + host.address()
+                            + " and ask again. If it is lost for good, put a new disk into " + mount.source()
+                            + ", or remove " + mount.directory() + " from " + mount.source()
+                            + ". To list the disks, in a shell on " + host.address() + ":",
+                    "lsblk --fs"));
+        }
+        return host.isMember() && host.unit().isPresent()
+                ? List.of(new Cure.Command("Mount the disk and start etcd.", BotCommand.mountDisk(host.address())))
+                : new HostCures(host).repairByHand("mount the disk", mount.command());
+    }
+}

@@ -1,0 +1,83 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+/// Healthy members that run on the directory below their unmounted disk.
+
+public final class UnmountedDiskDetector implements Detector {
+    private static final Code ONE = new Code(
+            "runs-beside-disk",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member is healthy, and the disk for its data is not mounted.",
+            "etcd writes to the directory below the mount point.",
+            "Take the disk out of /etc/fstab if it is not used any more.");
+    public static final Code MOST = new Code(
+            "majority-beside-disks",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "After a boot the cluster is healthy, and its keys are gone.",
+            "Most members started without their disks, and may have founded an empty cluster.",
+            "Look for the data on the disks. Stop all members, mount the disks, start them.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(ONE, MOST);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return List.of();
+        }
+        var beside = BesideDisk.in(seen, health);
+        return beside.isMajority()
+                ? List.of(majorityFinding(beside, seen))
+                : beside.hosts().stream().map(host -> memberFinding(host, seen)).toList();
+    }
+
+    private static Finding memberFinding(HostView.Reached host, ClusterState seen) {
+        var mount = firstAbsentMount(host);
+        return ONE.on(host.address(), "etcd runs on " + host.address() + ", and the disk for its data is not mounted.")
+                .shownBy(Clue.read(seen.at(), UnmountedDiskCause.describeMount(mount)))
+                .meaning("The next mount or boot hides the data that it has now.")
+                .curedBy(
+                        new Cure.ByHand("Do not mount the disk while etcd runs. If the disk is not used any more, take "
+                                + mount.directory() + " out of " + mount.source() + " on " + host.address() + "."));
+    }
+
+    private static Finding majorityFinding(BesideDisk beside, ClusterState seen) {
+        return MOST.inCluster("The majority runs without its disks: etcd's data disk is not mounted on "
+                        + beside.addresses() + ".")
+                .shownBy(beside.hosts().stream()
+                        .map(host -> Clue.read(
+                                seen.at(),
+                                host.address() + ": " + UnmountedDiskCause.describeMount(firstAbsentMount(host))))
+                        .toList())
+                .meaning("These members may have begun empty. The cluster's real data may lie on the disks.")
+                .curedBy(
+                        new Cure.ByHand("On " + beside.hosts().getFirst().address()
+                                + ", mount that disk read-only at another place, and look for member/snap/db on it."),
+                        new Cure.ByHand(
+                                "If the data is there, stop etcd on every host, mount the disks and start etcd again."
+                                        + " The cluster then lacks what was written since the boot: that stays hidden"
+                                        + " under the mounts."),
+                        new Cure.ByHand("If it is not there, take the disks out of "
+                                + firstAbsentMount(beside.hosts().getFirst()).source() + "."));
+    }
+
+    private static Symptoms.AbsentMount firstAbsentMount(HostView.Reached host) {
+        return host.facts().symptoms().absentMounts().getFirst();
+    }
+}

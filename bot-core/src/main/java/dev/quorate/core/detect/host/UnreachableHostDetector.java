@@ -1,0 +1,99 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A member's host answers neither over SSH nor at etcd's port, while others do.
+
+public final class UnreachableHostDetector implements Detector {
+    private static final Duration RECENT = Duration.ofMinutes(1);
+    public static final Code CODE = new Code(
+            "host-unreachable",
+            Layer.HOST,
+            Severity.WARNING,
+            "Neither SSH nor etcd answers on one host.",
+            "The host is off, hangs, or is cut off from the network.",
+            "Bring the host back. Replace the member only if the host is gone for good.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    /// If nothing at all answers, the bot's own network is the likelier cause.
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (seen.answered().isEmpty()
+                && seen.hosts().stream().allMatch(host -> host.seen().isEmpty())) {
+            return List.of();
+        }
+        return seen.hosts().stream()
+                .filter(HostView.Unreached.class::isInstance)
+                .map(HostView.Unreached.class::cast)
+                .filter(host -> host.obstacle() == HostView.Obstacle.UNREACHABLE
+                        || host.obstacle() == HostView.Obstacle.TIMEOUT)
+                .filter(host -> isMember(host.address(), seen))
+                .flatMap(host -> findSilentEndpoint(host, seen).map(silent -> toFinding(host, silent, seen)).stream())
+                .toList();
+    }
+
+    private static boolean isMember(Address host, ClusterState seen) {
+        var members = seen.lastMemberList();
+        return members.isEmpty() || members.stream().anyMatch(member -> member.isAt(host));
+    }
+
+    /// Who objects to a certificate or a password is there. Who is behind a closed tunnel was not asked.
+    private static Optional<EndpointView.Silent> findSilentEndpoint(HostView.Unreached host, ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .filter(member -> member.host().equals(host.address()))
+                .flatMap(member -> member.silence().stream())
+                .filter(silent -> silent.kind() != EndpointView.Silence.TLS
+                        && silent.kind() != EndpointView.Silence.TUNNEL
+                        && silent.kind() != EndpointView.Silence.DENIED
+                        && (silent.kind() != EndpointView.Silence.BOT_LATE
+                                || host.obstacle() == HostView.Obstacle.UNREACHABLE))
+                .findFirst();
+    }
+
+    private static Finding toFinding(HostView.Unreached host, EndpointView.Silent silent, ClusterState seen) {
+        var at = host.address();
+        var ofPeers = findPeerEvidence(at, seen);
+        return CODE.on(at, at + " cannot be reached: neither SSH nor etcd answers there.")
+                .as(seen.health() instanceof ClusterHealth.NoQuorum ? Severity.CRITICAL : Severity.WARNING)
+                .shownBy(
+                        Clue.read(seen.at(), "SSH: " + host.why() + "."),
+                        Clue.read(seen.at(), "etcd: " + silent.why() + "."))
+                .shownBy(ofPeers)
+                .meaning((ofPeers.isEmpty()
+                                ? "The host may be down, or only cut off from me."
+                                : "The other members cannot reach it either.")
+                        + " Its data is probably still there, and it catches up by itself when it is back.")
+                .curedBy(AbsentHostCures.advise(at, seen));
+    }
+
+    private static List<Clue> findPeerEvidence(Address host, ClusterState seen) {
+        var failure = Pattern.compile(
+                "(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
+        return seen.hosts().stream()
+                .flatMap(peer -> new StartLog(seen.exam().log(peer.address())).findEvidence(failure).stream())
+                .filter(evidence -> evidence.at().isAfter(seen.at().minus(RECENT)))
+                .limit(1)
+                .toList();
+    }
+}

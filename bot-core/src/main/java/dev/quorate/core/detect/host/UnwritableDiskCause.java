@@ -1,0 +1,114 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.detect.facts.StartLog;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
+public final class UnwritableDiskCause implements HostCause {
+    private static final Pattern REFUSED = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
+    private static final Pattern FAILED = Pattern.compile("input/output error|structure needs cleaning");
+    private static final Pattern OF_KERNEL = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
+    private static final String CHECK_DISK =
+            "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
+                    + " unmounted";
+
+    private static final Code READ_ONLY = new Code(
+            "disk-read-only",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"read-only file system\".",
+            "The disk is mounted read-only, often by the kernel after an error, or the unit may not write there.",
+            "Check the disk, and make it writable.");
+    private static final Code FAILING = new Code(
+            "disk-failing",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"input/output error\".",
+            "The disk or its file system is broken.",
+            "Repair or exchange the disk first.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(READ_ONLY, FAILING);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.disks().stream()
+                .filter(HostExam.FileSystem::readOnly)
+                .findFirst()
+                .map(disk -> readOnlyFinding(host, disk))
+                .or(() -> detectIoErrors(host).or(() -> detectSandbox(host)));
+    }
+
+    private static Finding readOnlyFinding(ObservedHost host, HostExam.FileSystem disk) {
+        var errors = findKernelErrors(host);
+        var cures = new HostCures(host);
+        return READ_ONLY
+                .on(host.address(), "etcd is down on " + host.address() + " because its disk is read-only.")
+                .shownBy(host.lastStart().findEvidence(REFUSED))
+                .shownBy(errors)
+                .shownBy(host.evidence(disk.device() + " is mounted read-only at " + disk.mountPoint() + "."))
+                .meaning("The kernel does that after disk errors, to protect the data. A new member could not write"
+                        + " there either.")
+                .curedBy(
+                        errors.isEmpty()
+                                ? cures.repairByHand(
+                                        "make the disk writable again, unless dmesg shows disk errors",
+                                        "mount -o remount,rw " + Formats.shellWord(disk.mountPoint()))
+                                : cures.repairByHand(CHECK_DISK, "dmesg --level=err,crit"));
+    }
+
+    private static Optional<Finding> detectIoErrors(ObservedHost host) {
+        var at = host.address();
+        return host.lastStart().find(FAILED).flatMap(line -> {
+            var finding = FAILING.on(at, "etcd is down on " + at + " because its disk fails.")
+                    .shownBy(line.toEvidence())
+                    .shownBy(findKernelErrors(host))
+                    .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
+                    .curedBy(new HostCures(host).repairByHand(CHECK_DISK, "dmesg --level=err,crit"));
+            return new LoggedFaultCheck(host)
+                    .confirm(line.line(), finding, "etcd on " + at + " exited because its disk failed.");
+        });
+    }
+
+    /// The host may write there and etcd may not, so its own view of the file system differs. A unit that has failed
+    /// may only have met a disk that is writable again.
+    private static Optional<Finding> detectSandbox(ObservedHost host) {
+        var etcd = "etcd on " + host.address();
+        return host.lastStart()
+                .find(REFUSED)
+                .filter(_ -> !host.hasUnit(UnitFacts::stopped))
+                .flatMap(line -> {
+                    var finding = READ_ONLY
+                            .on(host.address(), etcd + " sees " + line.group(1) + " as read-only.")
+                            .shownBy(line.toEvidence())
+                            .meaning(HostCures.DATA_IS_FINE)
+                            .curedBy(new HostCures(host)
+                                    .editSettings("correct ProtectSystem=, ReadWritePaths= or the container's mount"));
+                    return new LoggedFaultCheck(host)
+                            .confirm(line.line(), finding, etcd + " saw " + line.group(1) + " as read-only.");
+                });
+    }
+
+    private static List<Clue> findKernelErrors(ObservedHost host) {
+        return new StartLog(host.log().stream()
+                        .filter(line -> line.source() == Source.KERNEL)
+                        .toList())
+                .findEvidence(OF_KERNEL);
+    }
+}

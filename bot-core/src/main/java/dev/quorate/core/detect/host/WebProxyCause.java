@@ -1,0 +1,46 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd has a web proxy in its environment, and calls the other members through it.
+public final class WebProxyCause implements HostCause {
+    private static final Pattern VARIABLE = Pattern.compile("(?i)https?_proxy");
+    private static final Pattern FAILED = Pattern.compile(
+            "proxyconnect tcp|: (Forbidden|Proxy Authentication Required)|failed to do connect handshake");
+    private static final Code PROXIED = new Code(
+            "peers-behind-proxy",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member does not join, and logs `proxyconnect tcp` or `Forbidden`.",
+            "HTTP_PROXY or HTTPS_PROXY is in etcd's environment, and NO_PROXY lacks the members.",
+            "Add the members to NO_PROXY.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(PROXIED);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        return host.unit()
+                .flatMap(unit -> unit.startEnvironment().keySet().stream()
+                        .filter(VARIABLE.asMatchPredicate())
+                        .findFirst())
+                .flatMap(variable -> new StartErrorMatcher(host)
+                        .find(
+                                FAILED,
+                                PROXIED,
+                                _ -> "it calls the other members through the web proxy in " + variable,
+                                _ -> new HostCures(host)
+                                        .editSettings("add the hosts of all members to the variable NO_PROXY")));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.core.detect.host;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.detect.facts.HostCause;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// The unit's user may not write to the data. A unit without a user runs as root, who may write everywhere.
+
+public final class WrongOwnerCause implements HostCause {
+    private static final Pattern DENIED = Pattern.compile("permission denied");
+
+    /// The write bits for group and others.
+    private static final int WRITABLE = 022;
+
+    private static final Code CODE = new Code(
+            "wrong-owner",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"permission denied\", often after a restore or a copy.",
+            "The data belongs to another user than the one that etcd runs as.",
+            "Give the data back to etcd's user.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> detect(ObservedHost host) {
+        var user = host.user();
+        if (user.equals("root") || user.chars().allMatch(Character::isDigit)) {
+            return Optional.empty();
+        }
+        return host.data().flatMap(data -> {
+            var owners = new TreeSet<>(host.symptoms().owners());
+            if (data.exists() && isOwnerOnly(data.mode())) {
+                owners.add(data.owner());
+            }
+            owners.remove(user);
+            return owners.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(toFinding(host, data, String.join(" and ", owners)));
+        });
+    }
+
+    private static Finding toFinding(ObservedHost host, DataDirectory data, String strangers) {
+        return CODE.on(
+                        host.address(),
+                        data.path() + " on " + host.address() + " belongs to " + strangers
+                                + ", and etcd runs as the user " + host.user() + ", who may not write there.")
+                .shownBy(host.lastStart().findEvidence(DENIED))
+                .meaning("Only the owner is wrong, so the member needs no replacement for that.")
+                .curedBy(
+                        host.isMember() && host.hasWal()
+                                ? List.of(new Cure.Command(
+                                        "Give the data back to the user " + host.user() + " and start etcd.",
+                                        BotCommand.fixOwner(host.address())))
+                                : new HostCures(host)
+                                        .repairByHand(
+                                                "give the directory to " + host.user(),
+                                                "chown -R " + host.user() + ": " + data.path()));
+    }
+
+    private static boolean isOwnerOnly(String mode) {
+        return mode.matches("[0-7]{1,4}") && (Integer.parseInt(mode, 8) & WRITABLE) == 0;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A member that is behind: it defragments, applies too slowly, or does not get the log fast enough.
+public final class BacklogDetector implements Detector {
+    public static final Code DEFRAGMENTING = new Code(
+            "defragmenting",
+            Layer.LOAD,
+            Severity.NOTE,
+            "One member does not answer, and the others do not miss it.",
+            "It is being defragmented.",
+            "Wait. Do not restart it.");
+    static final Code APPLY = new Code(
+            "apply-lag",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Clients get `too many requests`.",
+            "A member applies entries more slowly than they are committed.",
+            "Slow the writers down, and look at its disk and CPU.");
+    static final Code FOLLOWER = new Code(
+            "follower-lagging",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Reads from one member are slow or stale.",
+            "It is far behind the leader: after a pause, or for a slow disk or link.",
+            "Wait while it catches up, and restart no other member.");
+
+    private static final Pattern BEGINS = Pattern.compile("starting (?:to )?defragment|\"msg\":\"defragmenting\"");
+    private static final Pattern ENDS = Pattern.compile(
+            "finished defragment|failed to defragment|\"msg\":\"defragmented\"|starting an etcd server|etcd Version: ");
+    private static final Duration LONGEST_DEFRAG = Duration.ofHours(1);
+
+    /// Enough for the largest database on a slow disk.
+    private static final Duration STUCK = Duration.ofMinutes(15);
+
+    /// At this backlog etcd refuses requests.
+    private static final int REFUSING = 5000;
+
+    private static final int FAR_BEHIND = 1000;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DEFRAGMENTING, APPLY, FOLLOWER);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .flatMap(member ->
+                        detectDefrag(member)
+                                .or(() -> detectApplyLag(member))
+                                .or(() -> detectFollowerLag(member))
+                                .stream())
+                .toList();
+    }
+
+    private static Optional<Finding> detectDefrag(ObservedMember member) {
+        var log = member.searchLog(Pattern.compile(BEGINS + "|" + ENDS), LONGEST_DEFRAG);
+        var open = !log.isEmpty() && BEGINS.matcher(log.getLast().text()).find();
+        var underWay = member.latestValue(Metric.DEFRAGMENTING)
+                .map(flag -> flag > 0)
+                .orElse(open && member.isRunning() && !member.isServing());
+        var isStuck = open && log.getLast().at().plus(STUCK).isBefore(member.hostTime());
+        return Optional.of(member)
+                .filter(_ -> underWay)
+                .map(_ -> DEFRAGMENTING
+                        .on(
+                                member.host(),
+                                member.host() + " is being defragmented" + (isStuck ? ", for too long." : "."))
+                        .as(isStuck ? Severity.WARNING : Severity.NOTE)
+                        .shownBy(
+                                open
+                                        ? Clue.logged(log.getLast())
+                                        : member.sampleEvidence(Metric.DEFRAGMENTING.word() + " is 1."))
+                        .meaning("It answers no client until that ends, and still counts for the quorum.")
+                        .curedBy(new Cure.ByHand(
+                                "Wait: it takes some seconds for a GB on a quick disk. Do not restart it, and"
+                                        + " defragment no other member meanwhile.")));
+    }
+
+    /// Whether the finding only describes the silence of a member that one of `all` shows to be defragmenting.
+    public static boolean isPartOfPause(Finding finding, List<Finding> all) {
+        return !finding.code().equals(DEFRAGMENTING)
+                && switch (finding.layer()) {
+                    case BOT, LOAD, PROCESS, UNKNOWN -> true;
+                    case HOST, DATA, CLUSTER -> false;
+                }
+                && finding.subject() instanceof Subject.Host(var host)
+                && all.stream().anyMatch(other -> other.code().equals(DEFRAGMENTING) && other.isOn(host));
+    }
+
+    private static long countUnapplied(Metrics sample) {
+        return sample.of(Metric.APPLIED)
+                .map(applied -> sample.of(Metric.COMMITTED).orElse(0L) - applied)
+                .orElse(0L);
+    }
+
+    private static Optional<Finding> detectApplyLag(ObservedMember member) {
+        var behind =
+                member.vitals().latest().map(BacklogDetector::countUnapplied).orElse(0L);
+        if (behind < REFUSING && !member.holdsInAllSamples(sample -> countUnapplied(sample) >= FAR_BEHIND)) {
+            return Optional.empty();
+        }
+        return Optional.of(APPLY.on(member.host(), member.host() + " applies writes more slowly than they come.")
+                .as(behind >= REFUSING ? Severity.CRITICAL : Severity.WARNING)
+                .shownBy(member.sampleEvidence(Formats.thousands(behind) + " committed entries wait to be applied."))
+                .meaning("Its reads wait. From 5,000 entries on it answers \"too many requests\". No write is lost.")
+                .curedBy(new Cure.ByHand(
+                        "Slow down the client that writes most. On " + member.host() + ", see whether the disk or the"
+                                + " CPU is under pressure. A restart would only add to the backlog.",
+                        "grep some /proc/pressure/cpu /proc/pressure/io")));
+    }
+
+    /// Two members are never read at one moment. So the follower's later figure is held against the leader's earlier.
+    private static Optional<Finding> detectFollowerLag(ObservedMember member) {
+        var leader = member.others().stream().filter(ObservedMember::isLeader).findFirst();
+        var follows = leader.isPresent()
+                && member.status()
+                        .map(EndpointView.Status::leader)
+                        .equals(leader.get().id());
+        var own = member.latestValue(Metric.COMMITTED);
+        if (!follows || own.isEmpty()) {
+            return Optional.empty();
+        }
+        var behind = leader.orElseThrow()
+                        .status()
+                        .map(EndpointView.Status::raftIndex)
+                        .orElse(0L)
+                - own.get();
+        if (behind < FAR_BEHIND) {
+            return Optional.empty();
+        }
+        var gains = member.increaseOf(Metric.COMMITTED) > leader.orElseThrow().increaseOf(Metric.COMMITTED);
+        var learner = member.status().filter(EndpointView.Status::learner).isPresent();
+        return Optional.of(FOLLOWER.on(
+                        member.host(),
+                        member.host() + " lags behind the leader" + (gains ? ", and is catching up." : "."))
+                .as(learner ? Severity.NOTE : Severity.WARNING)
+                .shownBy(member.sampleEvidence("It lacks at least " + Formats.thousands(behind) + " entries that "
+                        + leader.orElseThrow().host() + " has."))
+                .meaning("Its reads wait or are stale. If another member fails now, writes wait for it.")
+                .curedBy(
+                        new Cure.ByHand("Wait, and restart no other member meanwhile. If the gap does not shrink, check"
+                                + " its disk and its link to "
+                                + leader.orElseThrow().host() + ".")));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd does not get the CPU when it needs it.
+public final class CpuStarvationDetector implements Detector {
+    static final Code STARVED = new Code(
+            "cpu-starved",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Everything is slow, and the log says `failed to send out heartbeat on time` although fsync is quick.",
+            "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
+            "`move leader` away from it. Then lift the limit, or move the other work.");
+
+    private static final Pattern LATE = Pattern.compile("failed to send out heartbeat on time");
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+
+    /// Each late beat counts once for each follower. A busy host misses a few, and nothing comes of it.
+    private static final int LATE_IN_A_MINUTE = 40;
+
+    private static final int LATE_BETWEEN_SAMPLES = 10;
+    private static final int ENOUGH_PERIODS = 50;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(STARVED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .filter(CpuStarvationDetector::isAffected)
+                .map(CpuStarvationDetector::toFinding)
+                .toList();
+    }
+
+    /// etcd blames the disk for a late heartbeat whatever the cause, so the disk is asked first.
+    static boolean isAffected(ObservedMember member) {
+        return member.isRunning()
+                && (findThrottling(member).isPresent()
+                        || (describeLateBeats(member).isPresent() && !SlowDiskDetector.isAffected(member)));
+    }
+
+    private static Finding toFinding(ObservedMember member) {
+        var host = member.host();
+        var throttling = findThrottling(member);
+        var diskIsQuick = member.recentTimes(Metric.WAL_FSYNC)
+                .filter(times -> times.count() > 0 && times.slowerThan(Duration.ofMillis(128)) == 0)
+                .isPresent();
+        var summary = throttling.isPresent()
+                ? "etcd on " + host + " is throttled by its CPU limit."
+                : diskIsQuick
+                        ? "etcd on " + host + " gets too little CPU: its heartbeats are late, and its disk is quick."
+                        : "etcd on " + host
+                                + " sends its heartbeats late. Either it gets too little CPU, or its disk is slow.";
+        return STARVED.on(host, summary)
+                .shownBy(throttling.map(limit -> Clue.read(member.seen().at(), describeLimit(limit))).stream()
+                        .toList())
+                .shownBy(ObservedMember.lastAsEvidence(member.searchLog(LATE)))
+                .shownBy(describeLateBeats(member).map(member::sampleEvidence).stream()
+                        .toList())
+                .meaning("Its requests are slow, and it may seem down."
+                        + new ElectionHistory(member.seen()).describeElections())
+                .curedBy(ElectionHistory.adviseLeaderMove(member))
+                .curedBy(
+                        throttling.isPresent()
+                                ? adviseLiftingLimit(member)
+                                : new Cure.ByHand(
+                                        "On " + host
+                                                + ", see which of the two is under pressure, and who uses the CPU. A"
+                                                + " high \"st\" in top means that the hypervisor takes it.",
+                                        "grep some /proc/pressure/cpu /proc/pressure/io",
+                                        "top -b -n 1 | head -n 15"));
+    }
+
+    private static String describeLimit(HostExam.Throttling limit) {
+
+        return String.format(
+                Locale.ROOT,
+                "It has used up its limit of %.2f CPUs in %d%% of the scheduler's periods.",
+                limit.cpus(),
+                100 * limit.throttledPeriods() / limit.periods());
+    }
+
+    private static Cure adviseLiftingLimit(ObservedMember member) {
+        var unit = member.unit();
+        if (unit.isPresent() && !unit.get().isPod() && unit.get().container().isEmpty()) {
+            return new Cure.ByHand(
+                    "Lift the limit on " + member.host() + ". That needs no restart.",
+                    "systemctl set-property " + Formats.shellWord(unit.get().name()) + " CPUQuota=");
+        }
+        return new Cure.ByHand(
+                unit.filter(HostView.UnitFacts::isPod).isPresent()
+                        ? "Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
+                                + ". That restarts etcd, so do it while the other members are well."
+                        : "Raise the CPU limit of etcd's container on " + member.host() + ".");
+    }
+
+    private static Optional<HostExam.Throttling> findThrottling(ObservedMember member) {
+        var suffers = !member.isServing() || describeLateBeats(member).isPresent();
+        return member.process()
+                .flatMap(HostExam.EtcdProcess::throttling)
+                .filter(limit -> limit.periods() >= ENOUGH_PERIODS
+                        && (suffers ? 4 : 2) * limit.throttledPeriods() >= limit.periods());
+    }
+
+    private static Optional<String> describeLateBeats(ObservedMember member) {
+        var gained = member.increaseOf(Metric.LATE_HEARTBEATS);
+        if (gained >= LATE_BETWEEN_SAMPLES) {
+            return Optional.of(gained + " heartbeats were late in the last " + member.describeWindow() + ".");
+        }
+        var logged = member.searchLog(LATE, JUST_NOW).size();
+        return logged >= (member.isServing() ? LATE_IN_A_MINUTE : LATE_BETWEEN_SAMPLES)
+                ? Optional.of(logged + " heartbeats were late in the last minute.")
+                : Optional.empty();
+    }
+}

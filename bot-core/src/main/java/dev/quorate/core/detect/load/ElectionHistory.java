@@ -1,0 +1,131 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Counts the recent leader elections that nobody asked for, and advises moving the leader off a slow member.
+record ElectionHistory(ClusterState seen) {
+    static final Duration SPAN = Duration.ofMinutes(15);
+
+    private static final Duration SETTLING = Duration.ofSeconds(10);
+    private static final Pattern ELECTED =
+            Pattern.compile("(?:elected leader \\w+|changed leader from \\w+ to \\w+) at term (\\d{1,18})");
+    private static final Pattern HANDED_OVER =
+            Pattern.compile("\\[term (\\d{1,18})\\] (?:received MsgTimeoutNow|starts to transfer leadership)");
+
+    /// Returns how many elections there were lately, at least. A restart or a plan hands the lead over, which the log
+    /// tells apart and the metrics do not.
+    long countElections() {
+        var handedOver = findTerms(HANDED_OVER);
+        var logged = findTerms(ELECTED).stream()
+                .filter(term -> !handedOver.contains(term - 1))
+                .count();
+        var counted = ObservedMember.all(seen).stream()
+                .mapToLong(this::countFromMetrics)
+                .max()
+                .orElse(0);
+        return Math.max(logged, counted - handedOver.size());
+    }
+
+    /// The counter begins at the member's start, and counts the first leader that it sees.
+    private long countFromMetrics(ObservedMember member) {
+        var isYoungest = member.startedAt()
+                .filter(started -> started.isAfter(member.hostTime().minus(SPAN))
+                        && !started.plus(SETTLING).isBefore(settledAt()))
+                .isPresent();
+        return isYoungest ? member.latestValue(Metric.LEADER_CHANGES).orElse(0L) - 1 : countNewChanges(member);
+    }
+
+    long countBetweenSamples() {
+        return ObservedMember.all(seen).stream()
+                .mapToLong(this::countNewChanges)
+                .max()
+                .orElse(0);
+    }
+
+    private long countNewChanges(ObservedMember member) {
+        return member.wasSampledAfter(settledAt()) ? member.increaseOf(Metric.LEADER_CHANGES) : 0;
+    }
+
+    /// Whether the leader has stayed for longer than the elections went on: for one to five minutes.
+    boolean isCalm() {
+        var times = findLines(ELECTED).map(LogLine::at).sorted().toList();
+        return countBetweenSamples() == 0
+                && (times.isEmpty()
+                        || times.getLast()
+                                .plusSeconds(Math.clamp(
+                                        Duration.between(times.getFirst(), times.getLast())
+                                                .toSeconds(),
+                                        60,
+                                        ObservedMember.LATELY.toSeconds()))
+                                .isBefore(seen.at()));
+    }
+
+    List<Clue> lastElection() {
+        return ObservedMember.lastAsEvidence(
+                findLines(ELECTED).sorted(Comparator.comparing(LogLine::at)).toList());
+    }
+
+    private Set<Long> findTerms(Pattern pattern) {
+        return findLines(pattern)
+                .flatMap(line -> pattern.matcher(line.text()).results())
+                .map(found -> Long.parseLong(found.group(1)))
+                .collect(Collectors.toSet());
+    }
+
+    /// Elections from before the last member had started and settled are explained by that start.
+    private Instant settledAt() {
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> member.startedAt().stream())
+                .max(Instant::compareTo)
+                .map(started -> started.plus(SETTLING))
+                .orElse(Instant.MIN);
+    }
+
+    private Stream<LogLine> findLines(Pattern pattern) {
+        var settled = settledAt();
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> member.searchLog(pattern, SPAN).stream())
+                .filter(line -> line.at().isAfter(settled));
+    }
+
+    /// Returns a sentence that begins with a space, or nothing if the leader is steady.
+    String describeElections() {
+        var elections = countElections();
+        return elections < 2
+                ? ""
+                : " There were " + elections + " leader elections in the last " + SPAN.toMinutes() + " minutes.";
+    }
+
+    /// Offers to move the lead if this member has it, can be asked to hand it over, and another is well.
+    static List<Cure> adviseLeaderMove(ObservedMember slow) {
+        return slow.others().stream()
+                .filter(other -> slow.isLeader()
+                        && slow.isAnswering()
+                        && other.isServing()
+                        && !SlowDiskDetector.isAffected(other)
+                        && !CpuStarvationDetector.isAffected(other))
+                .min(Comparator.comparing(other -> other.allTimes(Metric.WAL_FSYNC)
+                        .map(Histogram::mostExceed)
+                        .orElse(SPAN)))
+                .<Cure>map(other -> new Cure.Command(
+                        "Move the lead to a member that is well. Writes then no longer wait for " + slow.host() + ".",
+                        BotCommand.moveLeader(other.host())))
+                .stream()
+                .toList();
+    }
+}

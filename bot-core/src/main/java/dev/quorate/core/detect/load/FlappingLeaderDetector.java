@@ -1,0 +1,67 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// The leader keeps changing. That is a symptom, so it is reported only where no cause is seen.
+public final class FlappingLeaderDetector implements Detector {
+    static final Code FLAPS = new Code(
+            "leader-flapping",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Clients get `leader changed` and `no leader` again and again.",
+            "Heartbeats arrive late: a disk, a CPU or the network stalls now and then.",
+            "Find which by the leader's log at the time of an election. A longer election timeout eases all three.");
+
+    private static final int TOO_MANY = 4;
+    private static final int TOO_MANY_BETWEEN_SAMPLES = 2;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(FLAPS);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var members = ObservedMember.all(seen);
+        var electionHistory = new ElectionHistory(seen);
+        var elections = electionHistory.countElections();
+        var goesOn = electionHistory.countBetweenSamples() >= TOO_MANY_BETWEEN_SAMPLES;
+        if (elections < (goesOn ? TOO_MANY_BETWEEN_SAMPLES : TOO_MANY)
+                || members.stream().noneMatch(ObservedMember::isAnswering)
+                // A member that has crashed explains past elections, and has a finding of its own.
+                || (!goesOn && members.stream().anyMatch(member -> member.unit().isPresent() && !member.isRunning()))
+                || members.stream()
+                        .anyMatch(member ->
+                                SlowDiskDetector.isAffected(member) || CpuStarvationDetector.isAffected(member))
+                || new SlowNetworkDetector().in(seen).stream().anyMatch(Finding::matters)) {
+            return List.of();
+        }
+        var last = electionHistory.lastElection();
+        var calm = electionHistory.isCalm();
+        var old = seen.answered().stream()
+                .anyMatch(view -> !view.status().version().isAtLeast(3, 5, 0));
+        return List.of(FLAPS.inCluster((calm ? "The leader has changed often." : "The leader keeps changing.")
+                        + electionHistory.describeElections())
+                .as(calm ? Severity.NOTE : Severity.WARNING)
+                .shownBy(last)
+                .meaning("Requests fail during each election. I see no slow disk, CPU or network right now.")
+                .curedBy(new Cure.ByHand(
+                        "Read the old leader's log just before an election. \"slow fdatasync\" means the disk. A late"
+                                + " heartbeat without that means the CPU. \"lost TCP streaming connection\" means the"
+                                + " network or a restart."))
+                .curedBy(new Cure.ByHand("To ease it, raise "
+                        + members.getFirst().locateSetting("election-timeout") + " on every member."
+                        + (old
+                                ? " Also set --pre-vote, so that a member that was cut off cannot depose the"
+                                        + " leader."
+                                : ""))));
+    }
+}

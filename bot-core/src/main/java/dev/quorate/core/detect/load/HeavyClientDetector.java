@@ -1,0 +1,201 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What clients do to a member: huge reads, watches that they do not drain, leases that they never give back.
+public final class HeavyClientDetector implements Detector {
+    static final Code HUGE_READS = new Code(
+            "huge-reads",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Latency and memory spike, and the log says `took too long` of range requests.",
+            "A client reads a large prefix again and again.",
+            "Have that client page its reads, or watch instead.");
+    static final Code SLOW_WATCHERS = new Code(
+            "watchers-slow",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Clients get their events late, and etcd's memory grows.",
+            "Watchers do not read their events as fast as they come.",
+            "Find the client that does not read, and restart or repair it.");
+    static final Code LEASES = new Code(
+            "leases-leak",
+            Layer.LOAD,
+            Severity.NOTE,
+            "The number of leases only grows.",
+            "A client grants leases with a long TTL, and never revokes them.",
+            "Have that client use one lease for many keys, or revoke them.");
+
+    private static final Pattern READ = Pattern.compile(
+            "\"response count\":(\\d{1,12}),\"response size\":(\\d{1,15})|range_response_count:(\\d{1,12})"
+                    + " size:(\\d{1,15})");
+    private static final Pattern CLIENT = Pattern.compile("\"remote\":\"\\[?([0-9a-f.:]{1,45}?)\\]?:\\d+\"");
+    private static final Pattern KEY = Pattern.compile("key:\\\\*\"([^\"\\\\]*+)");
+    private static final long HUGE_BYTES = 16L << 20;
+    private static final long HUGE_COUNT = 50_000;
+    private static final int REPEATED = 3;
+    private static final int MANY_EVENTS = 100;
+    private static final int MANY_WATCHERS = 100;
+    private static final int MANY_LEASES = 10_000;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(HUGE_READS, SLOW_WATCHERS, LEASES);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var members = ObservedMember.all(seen);
+        return Stream.of(
+                        members.stream().flatMap(member -> detectHugeReads(member).stream()),
+                        members.stream().flatMap(member -> detectSlowWatchers(member).stream()),
+                        members.stream()
+                                .max(Comparator.comparingLong(HeavyClientDetector::countOpenLeases))
+                                .flatMap(HeavyClientDetector::detectLeaseLeak)
+                                .stream())
+                .flatMap(found -> found)
+                .toList();
+    }
+
+    private record RangeRead(LogLine line, String prefix, Optional<String> client, long keys, long bytes) {
+        static RangeRead of(LogLine line) {
+            var sizes = READ.matcher(line.text()).results().findFirst().orElseThrow();
+            var at = sizes.group(1) == null ? 3 : 1;
+            return new RangeRead(
+                    line,
+                    firstGroup(KEY, line).orElse(""),
+                    firstGroup(CLIENT, line),
+                    Long.parseLong(sizes.group(at)),
+                    Long.parseLong(sizes.group(at + 1)));
+        }
+
+        private static Optional<String> firstGroup(Pattern pattern, LogLine line) {
+            return pattern.matcher(line.text()).results().findFirst().map(found -> found.group(1));
+        }
+
+        /// A read with a limit reports the count of the whole range, and a small size.
+        boolean isHuge() {
+            return bytes >= HUGE_BYTES || (keys >= HUGE_COUNT && bytes >= 10 * keys);
+        }
+    }
+
+    /// etcd may log one read twice, once with its client and once without.
+    private static Optional<Finding> detectHugeReads(ObservedMember member) {
+        var reads = member.searchLog(READ).stream()
+                .map(RangeRead::of)
+                .filter(RangeRead::isHuge)
+                .toList();
+        return reads.stream()
+                .collect(Collectors.groupingBy(
+                        read -> List.of(read.prefix(), read.client().isPresent()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .filter(alike -> alike.size() >= REPEATED)
+                .max(Comparator.comparingLong(
+                        alike -> alike.stream().mapToLong(RangeRead::bytes).sum()))
+                .map(alike -> hugeReadsFinding(member, alike, reads));
+    }
+
+    private static Finding hugeReadsFinding(ObservedMember member, List<RangeRead> alike, List<RangeRead> all) {
+        var last = alike.getLast();
+        var clients = all.stream()
+                .filter(read -> read.prefix().equals(last.prefix()))
+                .flatMap(read -> read.client().stream())
+                .distinct()
+                .limit(REPEATED)
+                .toList();
+        var who = clients.isEmpty() ? "a client" : Amounts.list(clients);
+        var what = last.prefix().isEmpty() ? "all keys" : "the keys from " + Formats.printable(last.prefix());
+        return HUGE_READS
+                .on(member.host(), member.host() + " serves huge reads of " + what + " to " + who + ".")
+                .as(member.isRunning() ? Severity.WARNING : Severity.NOTE)
+                .shownBy(Clue.read(
+                        last.line().at(),
+                        alike.size() + " such reads in the last " + ObservedMember.LATELY.toMinutes()
+                                + " minutes. The last had " + Formats.thousands(last.keys()) + " keys and "
+                                + Amounts.bytes(last.bytes()) + "."))
+                .shownBy(Clue.logged(last.line()))
+                .meaning("etcd builds each answer in memory. Other requests wait, and it may be OOM-killed.")
+                .curedBy(
+                        clients.isEmpty()
+                                ? new Cure.ByHand(
+                                        "The log names no client. On " + member.host() + ", see who receives most."
+                                                + " Have that client page its reads, or watch instead.",
+                                        socketListCommand(member, "-i"))
+                                : new Cure.ByHand("Have the client on " + who + " page its reads, or watch instead."));
+    }
+
+    private static Optional<Finding> detectSlowWatchers(ObservedMember member) {
+        if (!member.holdsInAllSamples(sample -> {
+            var slow = sample.of(Metric.SLOW_WATCHERS).orElse(0L);
+            return slow >= MANY_WATCHERS
+                    || (slow > 0 && sample.of(Metric.PENDING_EVENTS).orElse(0L) >= MANY_EVENTS);
+        })) {
+            return Optional.empty();
+        }
+        return Optional.of(SLOW_WATCHERS
+                .on(member.host(), "Watchers on " + member.host() + " do not keep up with their events.")
+                .shownBy(member.sampleEvidence(Formats.thousands(
+                                member.latestValue(Metric.SLOW_WATCHERS).orElse(0L)) + " of "
+                        + Formats.thousands(member.latestValue(Metric.WATCHERS).orElse(0L))
+                        + " watchers are behind, and "
+                        + Formats.thousands(
+                                member.latestValue(Metric.PENDING_EVENTS).orElse(0L)) + " events wait."))
+                .meaning("These clients see changes late, and have to start over after the next compaction.")
+                .curedBy(new Cure.ByHand(
+                        "On " + member.host() + ", list the clients. Suspect one that hangs, or has a"
+                                + " large Send-Q. Restart that client, not etcd.",
+                        socketListCommand(member, ""))));
+    }
+
+    private static long countOpenLeases(ObservedMember member) {
+        return member.latestValue(Metric.LEASES_GRANTED).orElse(0L)
+                - member.latestValue(Metric.LEASES_REVOKED).orElse(0L);
+    }
+
+    private static Optional<Finding> detectLeaseLeak(ObservedMember member) {
+        var open = countOpenLeases(member);
+        if (open < MANY_LEASES) {
+            return Optional.empty();
+        }
+        var granted = member.increaseOf(Metric.LEASES_GRANTED);
+        var grows = granted > 2 * member.increaseOf(Metric.LEASES_REVOKED);
+        return Optional.of(LEASES.inCluster("Clients hold at least " + Formats.thousands(open) + " leases"
+                        + (grows ? ", and the number grows." : "."))
+                .as(grows ? Severity.WARNING : Severity.NOTE)
+                .shownBy(member.sampleEvidence("Since its start, " + member.host() + " has seen "
+                        + Formats.thousands(
+                                member.latestValue(Metric.LEASES_GRANTED).orElse(0L)) + " leases granted and "
+                        + Formats.thousands(
+                                member.latestValue(Metric.LEASES_REVOKED).orElse(0L)) + " ended."))
+                .meaning("Each costs memory, and each new leader renews them all.")
+                .curedBy(new Cure.ByHand("Find their owner by their keys, with etcdctl's \"lease list\" and \"lease"
+                        + " timetolive --keys\". Do not revoke them blindly: that deletes their keys.")));
+    }
+
+    private static String socketListCommand(ObservedMember member, String flag) {
+        return ("ss -tn " + flag).strip() + " state established '( sport = :"
+                + member.view().endpoint().port() + " )'";
+    }
+}

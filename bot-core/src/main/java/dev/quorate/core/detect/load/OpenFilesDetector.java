@@ -1,0 +1,82 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd has nearly as many files and connections open as it may.
+public final class OpenFilesDetector implements Detector {
+    static final Code EXHAUSTED = new Code(
+            "too-many-open-files",
+            Layer.LOAD,
+            Severity.WARNING,
+            "New clients hang, or the log says `too many open files`.",
+            "etcd is near its limit of file descriptors, mostly for client connections.",
+            "Find the client that leaks connections, or raise `LimitNOFILE`.");
+
+    /// etcd keeps this many for itself, and accepts no client beyond the rest.
+    private static final int RESERVED = 150;
+
+    private static final Pattern COMPLAINT =
+            Pattern.compile("too many open files|of (?:the )?file descriptors? (?:are|limit is) used");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EXHAUSTED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .flatMap(member -> detectOnMember(member).stream())
+                .toList();
+    }
+
+    /// A member at its limit serves no metrics, so the host's figures come first.
+    private static Optional<Finding> detectOnMember(ObservedMember member) {
+        var process = member.process().filter(one -> one.mostOpenFiles() > 0);
+        long open = process.map(HostExam.EtcdProcess::openFiles)
+                .or(() -> member.latestValue(Metric.OPEN_FILES))
+                .orElse(0L);
+        long most = process.map(HostExam.EtcdProcess::mostOpenFiles)
+                .or(() -> member.latestValue(Metric.MOST_FILES))
+                .orElse(0L);
+        var full = open >= most - RESERVED;
+        if (most <= 0 || (!full && open < 0.8 * most)) {
+            return Optional.empty();
+        }
+        var host = member.host();
+        return Optional.of(EXHAUSTED
+                .on(host, "etcd on " + host + " is running out of file descriptors.")
+                .as(member.isAnswering() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(Clue.read(
+                        member.seen().at(), Formats.thousands(open) + " of " + Formats.thousands(most) + " are open."))
+                .shownBy(ObservedMember.lastAsEvidence(member.searchLog(COMPLAINT)))
+                .meaning("etcd keeps the last " + RESERVED
+                        + " for itself, so new clients hang before the limit is reached. Connected clients go on.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host + ", count the connections of each client, and restart one that leaks them.",
+                        "ss -Htn state established '( sport = :"
+                                + member.view().endpoint().port()
+                                + " )' | awk '{ sub(/:[0-9]+$/, \"\", $4); print $4 }' | sort | uniq -c | sort"
+                                + " -rn | head"))
+                .curedBy(new Cure.ByHand("If they are all needed, raise "
+                        + member.unit()
+                                .filter(unit -> unit.container().isEmpty())
+                                .map(unit -> "LimitNOFILE of " + unit.name())
+                                .orElse("etcd's limit of open files")
+                        + ", and restart one member after the other.")));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.PeerConnection;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Large packets vanish between two members while small ones pass. Heartbeats and connection tests then work, and
+/// entries, snapshots and TLS handshakes do not.
+public final class PacketDropDetector implements Detector {
+    private static final Code DROPPED = new Code(
+            "large-packets-dropped",
+            Layer.HOST,
+            Severity.WARNING,
+            "A member runs and its ports are open, but it falls behind or never joins.",
+            "A host's MTU is larger than what the network between the members carries, as with a VPN or an overlay.",
+            "Lower the MTU on the hosts, or repair the link.");
+
+    /// Three timeouts in a row take more than a second, which no single lost packet does.
+    private static final int TIMEOUTS = 3;
+    private static final Duration MEANWHILE = Duration.ofSeconds(1);
+    /// Members probe each other every 5 s.
+    private static final Duration BETWEEN_PROBES = Duration.ofSeconds(6);
+    /// TCP retries ever more rarely, so a connection stays stuck long after a partition has ended. While packets are
+    /// dropped, etcd opens new connections, and these get stuck too.
+    private static final Duration RECENTLY = Duration.ofSeconds(20);
+    /// A heartbeat has less than 100 bytes.
+    private static final int LARGE_ON_AVERAGE = 300;
+    /// What ping adds to its payload, with IPv6 and with IPv4.
+    private static final int HEADERS_6 = 48;
+    private static final int HEADERS_4 = 28;
+
+    private record StuckLink(ObservedMember from, ObservedMember to, PeerConnection connection) {
+        /// The end that suffers. Where both or neither serve, the one that is not the leader, or else the receiver.
+        ObservedMember affectedMember() {
+            return (to.isServing() && !from.isServing()) || (to.isLeader() && from.isServing()) ? from : to;
+        }
+
+        /// The kernel retransmits for minutes after an outage. A member that has all entries, or gets them, is past
+        /// it.
+        boolean holdsUpEntries() {
+            return !affectedMember().isServing() && affectedMember().increaseOf(Metric.COMMITTED) == 0;
+        }
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DROPPED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var known = new HashSet<Address>();
+        return ObservedMember.all(seen).stream()
+                .flatMap(from -> from.others().stream().flatMap(to -> findStuckLink(from, to).stream()))
+                .filter(StuckLink::holdsUpEntries)
+                .filter(stuck -> known.add(stuck.affectedMember().host()))
+                .map(PacketDropDetector::toFinding)
+                .toList();
+    }
+
+    /// To a host that is gone, all connections fall silent together.
+    private static Optional<StuckLink> findStuckLink(ObservedMember from, ObservedMember to) {
+        var addresses = to.inspection().map(HostExam::addresses).orElse(List.of());
+        var all = from.inspection().map(HostExam::connections).orElse(List.of()).stream()
+                .filter(one -> one.peer().equals(to.host().value()) || addresses.contains(one.peer()))
+                .toList();
+        return all.stream()
+                .filter(one -> one.timeouts() >= TIMEOUTS
+                        && one.silence().compareTo(RECENTLY) < 0
+                        && one.packetsInFlight() > 0
+                        && one.bytesInFlight() >= LARGE_ON_AVERAGE * one.packetsInFlight())
+                .filter(one -> all.stream()
+                        .anyMatch(other -> other.timeouts() == 0
+                                && other.silence().compareTo(BETWEEN_PROBES) < 0
+                                && other.silence().plus(MEANWHILE).compareTo(one.silence()) < 0))
+                .findFirst()
+                .map(one -> new StuckLink(from, to, one));
+    }
+
+    private static Finding toFinding(StuckLink stuck) {
+        var from = stuck.from().host();
+        var to = stuck.to().host();
+        var connection = stuck.connection();
+        var payload = connection.mtu() - (connection.peer().contains(":") ? HEADERS_6 : HEADERS_4);
+        return DROPPED.on(
+                        stuck.affectedMember().host(),
+                        "The network drops large packets from " + from + " to " + to + ", while small ones pass.")
+                .shownBy(Clue.read(
+                        stuck.from().seen().at(),
+                        from + " has waited " + Amounts.duration(connection.silence()) + " for "
+                                + Formats.thousands(connection.bytesInFlight())
+                                + " bytes to arrive, and another connection to " + to + " works. Its MTU there is "
+                                + connection.mtu() + "."))
+                .meaning("The usual cause is an MTU that is too large for a link on the way. Neither a restart nor a"
+                        + " new member on "
+                        + stuck.affectedMember().host() + " helps. It catches up by itself when the packets pass.")
+                .curedBy(new Cure.ByHand(
+                        "On " + from
+                                + ", lower the size after -s until this ping gets answers. Then lower the MTU of both"
+                                + " hosts by as much, or repair the link. If even -s 56 gets none, ICMP is blocked:"
+                                + " ask who runs the network for its MTU.",
+                        "ping -c 3 -M do -s " + payload + " " + connection.peer()));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A disk that stalls or is slow throughout. The limits lie far above the 10 ms that etcd recommends: a busy disk that
+/// merely misses those is no incident.
+public final class SlowDiskDetector implements Detector {
+    static final Code SLOW = new Code(
+            "disk-slow",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Writes are slow or time out, leaders come and go, the log says `slow fdatasync`.",
+            "The disk takes too long to sync.",
+            "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
+
+    private static final Pattern STALLED = Pattern.compile("slow fdatasync|sync duration of");
+    private static final Duration STALL = Duration.ofSeconds(1);
+    private static final Duration TOO_SLOW = Duration.ofMillis(128);
+    private static final Duration NOTICEABLE = Duration.ofMillis(32);
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+    private static final int REPEATED = 3;
+    private static final int ENOUGH_SYNCS = 5;
+    private static final int TIMES_THE_OTHERS = 16;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SLOW);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedMember.all(seen).stream()
+                .filter(SlowDiskDetector::isAffected)
+                .map(SlowDiskDetector::toFinding)
+                .toList();
+    }
+
+    static boolean isAffected(ObservedMember member) {
+        return member.isRunning() && !findEvidence(member).isEmpty();
+    }
+
+    private static Finding toFinding(ObservedMember member) {
+        var seen = member.seen();
+        var slow = ObservedMember.all(seen).stream()
+                .filter(SlowDiskDetector::isAffected)
+                .count();
+        var most = 2 * slow >= seen.endpoints().size();
+        return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
+                .as(rateSeverity(member))
+                .shownBy(findEvidence(member))
+                .meaning((most || member.isLeader() ? "Writes are slow or time out." : "Clients of this member wait.")
+                        + new ElectionHistory(seen).describeElections()
+                        + (slow > 1 ? " Several members have this, so they may share their storage." : "")
+                        + " It may seem down while it waits. A replacement, a recovery or a defragmentation would only"
+                        + " add load.")
+                .curedBy(ElectionHistory.adviseLeaderMove(member))
+                .curedBy(new Cure.ByHand(
+                        "On " + member.host() + ", find what else uses the disk, and check the volume's IOPS limit. If"
+                                + " nothing does, etcd needs a faster disk.",
+                        "cat /proc/pressure/io",
+                        "iostat -dx 2 3"))
+                .curedBy(
+                        most
+                                ? List.of(new Cure.ByHand("Until then, elections get rarer if you raise "
+                                        + member.locateSetting("election-timeout") + " to 5000 on every member."))
+                                : List.of());
+    }
+
+    /// Stalls that have ended and have cost no leader, as during a defragmentation, are only a note.
+    private static Severity rateSeverity(ObservedMember member) {
+        if (member.isServing()
+                && member.searchLog(STALLED, JUST_NOW).isEmpty()
+                && findEvidence(member, List.of()).isEmpty()
+                && new ElectionHistory(member.seen()).isCalm()) {
+            return Severity.NOTE;
+        }
+        return member.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL;
+    }
+
+    private static List<Clue> findEvidence(ObservedMember member) {
+        return findEvidence(member, member.searchLog(STALLED));
+    }
+
+    private static List<Clue> findEvidence(ObservedMember member, List<LogLine> lines) {
+        var evidence = new ArrayList<Clue>();
+        describeStalls(member, lines)
+                .or(() -> describeSlowSyncs(member, Metric.WAL_FSYNC, "fsyncs of its log"))
+                .or(() -> describeSlowSyncs(member, Metric.BACKEND_COMMIT, "commits of its database"))
+                .ifPresent(text -> {
+                    evidence.addAll(ObservedMember.lastAsEvidence(lines));
+                    evidence.add(member.sampleEvidence(text));
+                });
+        return evidence;
+    }
+
+    /// The counters go back to the start, so stalls in them count only if something shows that they go on.
+    private static Optional<String> describeStalls(ObservedMember member, List<LogLine> lines) {
+        if (lines.size() >= REPEATED) {
+            return Optional.of(lines.size() + " fsyncs took over 1 s in the last " + ObservedMember.LATELY.toMinutes()
+                    + " minutes.");
+        }
+        var stalledNow = member.recentTimes(Metric.WAL_FSYNC)
+                .filter(times -> times.slowerThan(STALL) > 0)
+                .isPresent();
+        return member.allTimes(Metric.WAL_FSYNC)
+                .filter(all -> all.slowerThan(STALL) >= REPEATED
+                        && (stalledNow || (!member.isServing() && 100 * all.slowerThan(STALL) >= all.count())))
+                .map(all -> Formats.thousands(all.slowerThan(STALL)) + " of " + Formats.thousands(all.count())
+                        + " fsyncs since its start took over 1 s" + (stalledNow ? ", the last one just now." : "."));
+    }
+
+    private static Optional<String> describeSlowSyncs(ObservedMember member, Metric metric, String what) {
+        var recent = recentTimes(member, metric);
+        var times = recent.or(() -> member.allTimes(metric).filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
+        if (times.isEmpty()) {
+            return Optional.empty();
+        }
+        var usual = times.get().mostExceed();
+        var text = "Most " + what + " took over " + Amounts.duration(usual)
+                + (recent.isPresent() ? " in the last " + member.describeWindow() : " since its start") + ".";
+        // A commit writes much more than a sync of the log does.
+        if (usual.compareTo(metric == Metric.WAL_FSYNC ? TOO_SLOW : TOO_SLOW.multipliedBy(4)) >= 0) {
+            return Optional.of(text);
+        }
+        var others = member.others().stream()
+                .flatMap(other -> recentTimes(other, metric).stream())
+                .toList();
+        var standsOut = recent.isPresent()
+                && metric == Metric.WAL_FSYNC
+                && usual.compareTo(NOTICEABLE) >= 0
+                && !others.isEmpty()
+                && others.stream()
+                        .allMatch(other -> other.mostExceed()
+                                        .multipliedBy(TIMES_THE_OTHERS)
+                                        .compareTo(usual)
+                                <= 0);
+        return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
+    }
+
+    private static Optional<Histogram> recentTimes(ObservedMember member, Metric metric) {
+        return member.recentTimes(metric).filter(times -> times.count() >= ENOUGH_SYNCS);
+    }
+}

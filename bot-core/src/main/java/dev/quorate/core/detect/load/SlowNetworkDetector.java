@@ -1,0 +1,191 @@
+package dev.quorate.core.detect.load;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The way between two members that both answer is slow, or loses messages.
+public final class SlowNetworkDetector implements Detector {
+    static final Code SLOW = new Code(
+            "network-slow",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Quorum reads and writes are slow, and streams between two members break.",
+            "The network between them is slow, or loses packets.",
+            "Repair the link. The election timeout has to be at least ten round trips.");
+
+    private static final Pattern DROPPED = Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
+    private static final Pattern LOST = Pattern.compile("lost (?:the )?TCP streaming connection");
+
+    private static final Pattern RECONNECTED =
+            Pattern.compile("established (?:a )?TCP streaming connection|became active");
+
+    /// One break, as at a restart, ends four streams.
+    private static final int SEVERAL_BREAKS = 10;
+
+    private static final int ROUND_TRIPS_PER_TIMEOUT = 10;
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+
+    /// What was queued during an outage is sent within this time after it.
+    private static final Duration DRAINING = Duration.ofSeconds(2);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SLOW);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        // A member that stalls answers its peers late too.
+        var members = ObservedMember.all(seen).stream()
+                .filter(member -> member.isAnswering()
+                        && !SlowDiskDetector.isAffected(member)
+                        && !CpuStarvationDetector.isAffected(member))
+                .toList();
+        var links = new ArrayList<SlowLink>();
+        for (var at = 0; at < members.size(); at++) {
+            var one = members.get(at);
+            for (var other : members.subList(at + 1, members.size())) {
+                findStreamBreaks(one, other)
+                        .or(() -> findStreamBreaks(other, one))
+                        .map(evidence -> new SlowLink(one, other, evidence, false))
+                        .or(() -> findSlowRoundTrips(one, other)
+                                .or(() -> findSlowRoundTrips(other, one))
+                                .map(evidence -> new SlowLink(one, other, evidence, isQuick(one) && isQuick(other))))
+                        .ifPresent(links::add);
+            }
+        }
+        return links.isEmpty() ? List.of() : List.of(toFinding(links, members));
+    }
+
+    private record SlowLink(ObservedMember one, ObservedMember other, Clue clue, boolean isQuickNow) {
+        List<ObservedMember> ends() {
+            return List.of(one, other);
+        }
+    }
+
+    private static Finding toFinding(List<SlowLink> links, List<ObservedMember> members) {
+        var first = links.getFirst();
+        var common = members.stream()
+                .filter(member -> links.size() > 1
+                        && links.stream().allMatch(link -> link.ends().contains(member)))
+                .findFirst();
+        var summary = "The network is slow or loses packets "
+                + Amounts.list(links.stream()
+                        .map(link -> "between " + link.one().host() + " and "
+                                + link.other().host())
+                        .toList())
+                + ".";
+        var isQuickNow = links.stream().allMatch(SlowLink::isQuickNow);
+        return common.map(member -> SLOW.on(member.host(), summary).curedBy(ElectionHistory.adviseLeaderMove(member)))
+                .orElseGet(() -> SLOW.inCluster(summary))
+                .as(isQuickNow ? Severity.NOTE : Severity.WARNING)
+                .shownBy(links.stream().map(SlowLink::clue).limit(3).toList())
+                .meaning((isQuickNow
+                                ? "Quorum reads are quick now, so this may be over."
+                                : "Writes and quorum reads that cross it wait.")
+                        + new ElectionHistory(first.one().seen()).describeElections())
+                .curedBy(new Cure.ByHand(
+                        "Measure it from " + first.one().host() + ". If ping is quick and loses nothing, suspect a"
+                                + " firewall that cuts connections, or a lack of CPU. If the distance is meant, raise "
+                                + first.one().locateSetting("election-timeout")
+                                + " on every member to ten round trips or more.",
+                        "ping -c 20 " + first.other().host()));
+    }
+
+    /// etcd reports a moving average, which one probe that hung in an outage keeps high for minutes. A read through
+    /// the quorum takes a round trip to the leader now.
+    private static boolean isQuick(ObservedMember member) {
+        return member.isServing()
+                && member.view()
+                                .evidence()
+                                .took()
+                                .multipliedBy(ROUND_TRIPS_PER_TIMEOUT)
+                                .compareTo(electionTimeout(member))
+                        < 0;
+    }
+
+    /// etcd measures a round trip only every 30 s, so few windows have one.
+    private static Optional<Clue> findSlowRoundTrips(ObservedMember from, ObservedMember to) {
+        var peer = to.id().orElseThrow();
+        var limit = electionTimeout(from).dividedBy(ROUND_TRIPS_PER_TIMEOUT);
+        var all = from.vitals().latest().map(sample -> sample.timesOf(Metric.ROUND_TRIP, peer));
+        var recent = from.vitals()
+                .gained()
+                .map(gain -> gain.timesOf(Metric.ROUND_TRIP, peer))
+                .filter(times -> times.count() > 0);
+        var slow = all.map(times -> times.slowerThan(limit)).orElse(0L);
+        // Under a limit that is this tight, only what goes on or is the rule counts.
+        var counts = recent.map(times -> times.slowerThan(limit) > 0)
+                .orElseGet(() -> 2 * slow >= all.map(Histogram::count).orElse(0L));
+        return slow >= 3 && counts
+                ? Optional.of(from.sampleEvidence(Formats.thousands(slow) + " of "
+                        + Formats.thousands(all.orElseThrow().count()) + " round trips from " + from.host() + " to "
+                        + to.host() + " took over " + Amounts.duration(limit) + "."))
+                : Optional.empty();
+    }
+
+    /// Lines from before the peer's start tell of its restart, and nothing of the network. Messages that were lost
+    /// before the members connected again tell of an outage that is over.
+    private static Optional<Clue> findStreamBreaks(ObservedMember from, ObservedMember to) {
+        var peer = to.id().orElseThrow();
+        var settled = Stream.of(from, to)
+                .map(member -> member.startedAt().map(at -> at.plusSeconds(15)).orElse(Instant.MAX))
+                .max(Instant::compareTo)
+                .orElseThrow();
+        Predicate<LogLine> counts =
+                line -> line.at().isAfter(settled) && line.text().contains(peer.hex());
+        var reconnected = from.searchLog(RECONNECTED).stream()
+                .filter(counts)
+                .map(line -> line.at().plus(DRAINING))
+                .max(Instant::compareTo)
+                .orElse(settled);
+        var dropped = from.searchLog(DROPPED, JUST_NOW).stream()
+                .filter(line -> line.at().isAfter(reconnected))
+                .toList();
+        return Stream.of(dropped, from.searchLog(LOST))
+                .map(lines -> lines.stream().filter(counts).toList())
+                .filter(lines -> lines.size() >= SEVERAL_BREAKS
+                        && lines.getLast().at().plus(JUST_NOW).isAfter(from.hostTime()))
+                .findFirst()
+                .map(lines -> Clue.logged(lines.getLast()))
+                .or(() -> from.vitals()
+                        .gained()
+                        .flatMap(gain -> gain.of(Metric.SEND_FAILURES, peer))
+                        .filter(failed -> failed >= SEVERAL_BREAKS
+                                && from.isServing()
+                                && to.isServing()
+                                && from.wasSampledAfter(settled)
+                                && from.holdsInAllSamples(sample ->
+                                        sample.of(Metric.ACTIVE_PEERS, peer).orElse(1L) > 0))
+                        .map(failed -> from.sampleEvidence(failed + " messages from " + from.host() + " to " + to.host()
+                                + " were lost in the last " + from.describeWindow() + ".")));
+    }
+
+    private static Duration electionTimeout(ObservedMember member) {
+        return Duration.ofMillis(member.unit()
+                .flatMap(unit -> unit.setting("ETCD_ELECTION_TIMEOUT"))
+                .filter(value -> value.matches("\\d{4,5}"))
+                .map(Long::parseLong)
+                .orElse(1000L));
+    }
+}

@@ -1,0 +1,274 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.AdvertisedClientUrls;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Members that serve, and advertise no URL at which a client could reach them. Those URLs are never dialed: they are
+/// compared with the endpoints that answer and with what the hosts show.
+public final class ClientUrlDetector implements Detector {
+    private static final String ADVERTISE = "ETCD_ADVERTISE_CLIENT_URLS";
+    private static final String CLIENTS =
+            "Clients that take their endpoints from the member list, such as Patroni and etcdctl --cluster,";
+
+    private static final Code WRONG = new Code(
+            "client-url-wrong",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "Patroni or `etcdctl --cluster` cannot connect to a member that is up.",
+            "It advertises loopback, an address that is not its own, a wrong scheme, port or name, or nothing.",
+            "Correct advertise-client-urls, and restart the member.");
+    private static final Code UNCONFIRMED = new Code(
+            "client-url-unconfirmed",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "None behind NAT. Otherwise clients that follow the member list cannot connect.",
+            "Members advertise addresses that their hosts do not have.",
+            "If those are old addresses, correct advertise-client-urls.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(WRONG, UNCONFIRMED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of();
+        }
+        var all = clear.healthyVoters().stream()
+                .filter(Member::started)
+                .sorted(Comparator.comparing(Member::where))
+                .flatMap(member -> seen.answeringAs(member.id()).stream()
+                        .map(view -> new AdvertisedUrls(
+                                member,
+                                new ObservedMember(seen, clear, view),
+                                new AdvertisedClientUrls(seen).advertisedBy(member))))
+                .toList();
+        var wrong = all.stream().filter(one -> one.findFault(all).isPresent()).toList();
+        if (wrong.isEmpty()) {
+            return detectForeignUrls(all).stream().toList();
+        }
+        var finding = WRONG.inCluster("Clients cannot reach " + listHosts(wrong) + " through the member list.")
+                .shownBy(wrong.stream()
+                        .map(one -> Clue.read(
+                                seen.at(),
+                                one.member().where() + " advertises "
+                                        + one.findFault(all).orElseThrow() + "."))
+                        .toList())
+                .meaning(CLIENTS + " are affected. Clients with fixed endpoints are not, and the data is safe.");
+        // A member that is down comes first, and no other can be restarted meanwhile.
+        return List.of(
+                all.size() < clear.voters().size()
+                        ? finding.as(Severity.NOTE)
+                        : finding.curedBy(adviseCorrection(wrong, all)));
+    }
+
+    private static Optional<Finding> detectForeignUrls(List<AdvertisedUrls> all) {
+        var foreign = all.stream()
+                .filter(one -> !one.urls().isEmpty() && one.urls().stream().allMatch(one::isForeign))
+                .toList();
+        return foreign.stream()
+                .findFirst()
+                .map(first -> UNCONFIRMED
+                        .inCluster("The client URLs of " + listHosts(foreign)
+                                + " name addresses that are not on the host, such as "
+                                + first.urls().getFirst() + ".")
+                        .meaning("That is right behind NAT or a load balancer. " + CLIENTS
+                                + " fail if these are old addresses."));
+    }
+
+    private static List<Cure> adviseCorrection(List<AdvertisedUrls> wrong, List<AdvertisedUrls> all) {
+        var cures = new ArrayList<Cure>();
+        wrong.stream().filter(one -> !one.isCorrected(all)).forEach(one -> cures.add(one.adviseEdit()));
+        if (wrong.stream().allMatch(one -> one.patient().hasUnit(HostView.UnitFacts::isPod))) {
+            cures.add(new Cure.ByHand("Change one host at a time, because kubelet restarts etcd at once."));
+        } else {
+            cures.add(new Cure.Command(
+                    "etcd advertises the corrected URL after a restart.",
+                    wrong.size() == 1
+                            ? BotCommand.restart(wrong.getFirst().member().address())
+                            : BotCommand.RESTART_MEMBERS));
+        }
+        return cures;
+    }
+
+    private static String listHosts(List<AdvertisedUrls> members) {
+        return Amounts.list(
+                members.stream().map(one -> one.member().where()).distinct().toList());
+    }
+
+    private record AdvertisedUrls(Member member, ObservedMember patient, List<Url> urls) {
+
+        /// Returns what it advertises and why that is of no use. One usable URL is enough.
+        Optional<String> findFault(List<AdvertisedUrls> all) {
+            if (urls.isEmpty()) {
+                return Optional.of("no client URL").filter(_ -> isForOtherHosts());
+            }
+            var faults = urls.stream()
+                    .flatMap(url -> findFault(url, all).map(why -> url + ", " + why).stream())
+                    .toList();
+            return Optional.of(String.join("; ", faults)).filter(_ -> faults.size() == urls.size());
+        }
+
+        private Optional<String> findFault(Url url, List<AdvertisedUrls> all) {
+            if (url.address().isLocal()) {
+                return Optional.of("which leads each client to its own host").filter(_ -> isForOtherHosts());
+            }
+            if (url.equals(dialedUrl())) {
+                return Optional.empty();
+            }
+            if (leadsToAnother(url, all)) {
+                return Optional.of("which belongs to another member");
+            }
+            if (isOwn(url)) {
+                return findFaultOnOwnHost(url);
+            }
+            if (patient.inspection()
+                    .filter(exam -> exam.lookups().unresolved().contains(url.host()))
+                    .isPresent()) {
+                return Optional.of("and its own host cannot resolve that name");
+            }
+            // Behind NAT no host has its address, so the others must have theirs.
+            var isOdd = isForeign(url)
+                    && all.size() > 1
+                    && all.stream()
+                            .allMatch(other -> other.member.equals(member)
+                                    || other.urls.stream().anyMatch(other::isOnHost));
+            return Optional.of("and its host does not have that address").filter(_ -> isOdd);
+        }
+
+        /// On another port of that host there may be a load balancer.
+        private boolean leadsToAnother(Url url, List<AdvertisedUrls> all) {
+            return all.stream()
+                    .anyMatch(other -> !other.member.equals(member)
+                            && other.dialedUrl().port() == url.port()
+                            && (isOwn(url) ? other.dialedUrl().equals(url) : other.member.hasPeerUrlAt(url.address())));
+        }
+
+        private Optional<String> findFaultOnOwnHost(Url url) {
+            if (member.hasPeerUrl(url)) {
+                return Optional.of("which is its peer URL");
+            }
+            if (listenUrls().stream()
+                    .anyMatch(own -> own.port() == url.port() && own.scheme().equals(url.scheme()))) {
+                return Optional.empty();
+            }
+            if (url.port() == dialedUrl().port()) {
+                return Optional.of("but that port speaks " + dialedUrl().scheme())
+                        .filter(_ -> !url.scheme().equals(dialedUrl().scheme())
+                                && (url.host().equals(dialedUrl().host())
+                                        || listenUrls().stream().anyMatch(own -> own.port() == url.port())));
+            }
+            var listeners = patient.inspection().map(HostExam::listeners).orElse(List.of());
+            return Optional.of("but nothing listens on that port")
+                    .filter(_ -> isOnHost(url)
+                            && listeners.stream().anyMatch(one -> one.program().startsWith("etcd"))
+                            && listeners.stream().noneMatch(one -> one.port() == url.port()));
+        }
+
+        /// An etcd that listens only on loopback is meant for local clients and tunnels. The endpoints alone do not
+        /// show that, so without a login the other members decide.
+        private boolean isForOtherHosts() {
+            if (otherMembers().allMatch(other -> other.address().isLocal() || other.hasPeerUrlAt(member.address()))) {
+                return false;
+            }
+            if (!listenUrls().isEmpty()) {
+                return listenUrls().stream()
+                        .anyMatch(url -> !url.address().isLocal()
+                                || List.of("0.0.0.0", "::").contains(url.host()));
+            }
+            return !dialedUrl().address().isLocal()
+                    && (hasNoLogin()
+                            || otherMembers()
+                                    .flatMap(other -> other.clientUrls().stream())
+                                    .anyMatch(url -> !url.address().isLocal()));
+        }
+
+        private boolean hasNoLogin() {
+            return patient.seen()
+                    .host(patient.host())
+                    .filter(host -> host instanceof HostView.Unreached away
+                            && away.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
+                    .isPresent();
+        }
+
+        /// An address that several members advertise is a load balancer's.
+        boolean isForeign(Url url) {
+            return !hostAddresses().isEmpty()
+                    && url.host().matches("[0-9.]+")
+                    && !url.address().isLocal()
+                    && !isOwn(url)
+                    && otherMembers().noneMatch(other -> other.isAt(url.address()));
+        }
+
+        private boolean isOwn(Url url) {
+            return member.hasPeerUrlAt(url.address())
+                    || url.host().equalsIgnoreCase(dialedUrl().host())
+                    || isOnHost(url);
+        }
+
+        private boolean isOnHost(Url url) {
+            return hostAddresses().contains(url.host()) && !url.address().isLocal();
+        }
+
+        /// Whether only the restart is missing.
+        boolean isCorrected(List<AdvertisedUrls> all) {
+            return readUrls(ADVERTISE).stream()
+                    .anyMatch(url -> findFault(url, all).isEmpty());
+        }
+
+        Cure adviseEdit() {
+            var example = listenUrls().stream().findFirst().orElse(dialedUrl());
+            var reload = patient.unit().filter(unit -> !unit.isPod()).map(_ -> "systemctl daemon-reload");
+            return new Cure.ByHand(
+                    "On " + member.where() + ", set " + patient.locateSetting("advertise-client-urls")
+                            + " to a URL that clients can reach, such as "
+                            + new Url(example.scheme(), member.where(), example.port())
+                            + (reload.isPresent() ? ". Then reload systemd." : "."),
+                    reload.stream().toList());
+        }
+
+        /// The configured endpoint. An observation knows it by the host of the member's peer URL.
+        private Url dialedUrl() {
+            return Url.parse(patient.view().evidence().source())
+                    .orElse(patient.view().endpoint());
+        }
+
+        private Stream<Member> otherMembers() {
+            return patient.memberList().stream().filter(other -> !other.equals(member));
+        }
+
+        private List<String> hostAddresses() {
+            return patient.inspection().map(HostExam::addresses).orElse(List.of());
+        }
+
+        private List<Url> listenUrls() {
+            return readUrls("ETCD_LISTEN_CLIENT_URLS");
+        }
+
+        private List<Url> readUrls(String variable) {
+            return patient.unit().map(unit -> UnitUrls.of(unit, variable)).orElse(List.of());
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// An even number of voters survives no more failures than one voter less.
+public final class EvenVotersDetector implements Detector {
+
+    static final Code EVEN = new Code(
+            "even-voters",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The cluster has 2, 4 or 6 voters.",
+            "A member was added or removed without a second one.",
+            "`add member NAME at ADDRESS`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EVEN);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)
+                || clear.voters().size() % 2 != 0
+                || clear.healthyVoters().size() < clear.members().size()) {
+            return List.of();
+        }
+        var voters = clear.voters().size();
+        return List.of(EVEN.inCluster("The cluster has " + voters + " voters, which survive no more failures than "
+                        + (voters - 1) + ".")
+                .shownBy(Clue.read(seen.at(), clear.quorum().words()))
+                .meaning(
+                        voters == 2
+                                ? "Losing either one stops the cluster."
+                                : "A network split in the middle stops both halves.")
+                .curedBy(Spares.in(seen).stream()
+                        .flatMap(host ->
+                                seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid).stream()
+                                        .<Cure>map(
+                                                name -> new Cure.Command("Add a voter:", BotCommand.add(name, host))))
+                        .findFirst()
+                        .orElseGet(() -> new Cure.ByHand("Prepare another host, and ask `add member`."))));
+    }
+}

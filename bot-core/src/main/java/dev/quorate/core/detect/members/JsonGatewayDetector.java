@@ -1,0 +1,85 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.settings.SettingValues;
+import java.util.List;
+import java.util.Optional;
+
+/// Members that do not serve etcd's JSON gateway. Most clients do not need it, so that is only a note.
+public final class JsonGatewayDetector implements Detector {
+    private static final String VARIABLE = "ETCD_ENABLE_GRPC_GATEWAY";
+    private static final Code OFF = new Code(
+            "gateway-off",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "Patroni or curl gets `404 page not found` from `/v3`, and etcdctl works.",
+            "The JSON gateway is off. Before 3.5 that is the default with a configuration file.",
+            "If a client needs it, set `enable-grpc-gateway: true`, then `restart members`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(OFF);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var off = ObservedMember.all(seen).stream()
+                .filter(member -> member.isAnswering()
+                        && !member.vitals()
+                                .gateway()
+                                .or(() -> isEnabledInSettings(member))
+                                .orElse(true))
+                .toList();
+        if (off.isEmpty()) {
+            return List.of();
+        }
+        var unset = off.stream()
+                .filter(member -> !isEnabledInSettings(member).orElse(false))
+                .toList();
+        var finding = OFF.inCluster("etcd's JSON gateway is off on " + listHosts(off) + ".")
+                .meaning("Clients that use HTTP, such as Patroni, get 404 from /v3 there. gRPC clients such as etcdctl"
+                        + " and Kubernetes do not need it.")
+                .curedBy(unset.stream()
+                        .limit(1)
+                        .map(member -> new Cure.ByHand("If a client needs it, set "
+                                + member.locateSetting("enable-grpc-gateway") + " to true on " + listHosts(unset)
+                                + (member.hasUnit(HostView.UnitFacts::isPod)
+                                        ? ", on one host at a time: kubelet restarts etcd at once."
+                                        : ".")))
+                        .toList());
+        return List.of(
+                off.getFirst().hasUnit(HostView.UnitFacts::isPod)
+                        ? finding
+                        : finding.curedBy(new Cure.Command(
+                                "The setting takes effect with a restart, one member at a time:",
+                                BotCommand.RESTART_MEMBERS)));
+    }
+
+    /// Whether the next start would serve it.
+    private static Optional<Boolean> isEnabledInSettings(ObservedMember member) {
+        var isOn34 = member.status()
+                .map(EndpointView.Status::version)
+                .filter(version -> version.isAtLeast(3, 4, 0) && !version.isAtLeast(3, 5, 0))
+                .isPresent();
+        return member.unit()
+                .map(unit -> unit.setting(VARIABLE)
+                        .map(value -> !SettingValues.isFalse(value))
+                        .orElse(unit.configFile().isEmpty() || !isOn34));
+    }
+
+    private static String listHosts(List<ObservedMember> members) {
+        return Amounts.list(
+                members.stream().map(ObservedMember::host).distinct().toList());
+    }
+}

@@ -1,0 +1,93 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Verdict;
+import java.util.List;
+
+/// A learner is listed. It has no vote, and keeps other members from being added.
+public final class LearnerDetector implements Detector {
+
+    private static final String MEANING = "It has no vote. While it is listed, I add and replace no other member.";
+
+    static final Code IN_SYNC = new Code(
+            "learner-not-promoted",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "Adds fail with `too many learner members`, and one endpoint answers `rpc not supported for learner`.",
+            "Somebody added a learner and never promoted it.",
+            "`promote member X`.");
+
+    static final Code STUCK = new Code(
+            "learner-not-in-sync",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A promotion fails with `can only promote a learner member which is in sync`.",
+            "The learner is down, has never started, or still receives data.",
+            "Wait if it catches up. Otherwise `remove member X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(IN_SYNC, STUCK);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.learners().stream()
+                        .map(learner -> toFinding(learner, clear, seen))
+                        .toList()
+                : List.of();
+    }
+
+    private static Finding toFinding(Member learner, ClusterHealth.Clear clear, ClusterState seen) {
+        var url = learner.peerUrls().getFirst();
+        var at = url.address();
+        var remove = BotCommand.remove(learner.id());
+        if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
+            return STUCK.on(
+                            at,
+                            "The learner at " + at
+                                    + (learner.started() ? " is down." : " was added and has never started."))
+                    .shownBy(Clue.read(
+                            seen.at(), "The member list has learner " + learner.id() + " at " + url + ": " + why + "."))
+                    .meaning(MEANING)
+                    .curedBy(new Cure.Command("If nobody is working on it, remove it. That costs no vote:", remove));
+        }
+        var caughtUp = new ClusterCheck.CaughtUp(url, ClusterCheck.CaughtUp.CLOSE_ENOUGH).on(seen);
+        if (caughtUp instanceof Verdict.Not(var why, _)) {
+            return STUCK.on(at, "The learner at " + at + " has not caught up.")
+                    .shownBy(Clue.read(seen.at(), why))
+                    .meaning(MEANING)
+                    .curedBy(
+                            new Cure.Command(
+                                    "Look again in a minute. If the gap has not shrunk, read its log:",
+                                    BotCommand.logs(at)),
+                            new Cure.Command("If nobody needs it, remove it:", remove));
+        }
+        var finding = IN_SYNC.on(at, at + " is a learner with all data, and was never promoted.")
+                .shownBy(Clue.read(seen.at(), ((Verdict.Holds) caughtUp).proof()))
+                .meaning(MEANING);
+        var objection = Guard.objection(new Change.Promote(url), clear, url);
+        return finding.curedBy(
+                objection
+                        .<Cure>map(found -> new Cure.ByHand("It cannot be promoted now. " + found.why()))
+                        .orElseGet(() -> new Cure.Command(
+                                "Give it its vote. That makes "
+                                        + (clear.healthyVoters().size() + 1) + " healthy voters:",
+                                BotCommand.promote(at))),
+                new Cure.Command("If nobody needs it, remove it instead:", remove, Cure.Turn.INSTEAD));
+    }
+}

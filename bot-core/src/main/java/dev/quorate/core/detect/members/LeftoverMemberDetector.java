@@ -1,0 +1,118 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/// A voter is still in the member list, but its host has no etcd any more, or runs another member.
+public final class LeftoverMemberDetector implements Detector {
+
+    private static final String KUBEADM_DATA = "/var/lib/etcd";
+
+    static final Code LEFTOVER = new Code(
+            "member-left-over",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "`member list` shows a member whose host has no etcd, and `kubeadm join` fails its etcd health check.",
+            "The host was reset or rebuilt, and its member was not removed.",
+            "`remove member X`, then let the host join again.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(LEFTOVER);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.voters().stream()
+                        .filter(member -> member.started()
+                                && seen.answeringAs(member.id()).isEmpty()
+                                && !member.id().equals(clear.leader()))
+                        .filter(member ->
+                                Whereabouts.of(seen, clear.id(), member).isEmpty())
+                        .flatMap(member ->
+                                detectSuccessor(member, clear, seen)
+                                        .or(() -> detectCleanedHost(member, clear, seen))
+                                        .stream())
+                        .toList()
+                : List.of();
+    }
+
+    /// Several members may share a host, so only the same client URL shows that one has taken the other's place.
+    private static Optional<Finding> detectSuccessor(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        return clear.members().stream()
+                .filter(other -> clear.healthy(other)
+                        && other.clientUrls().stream()
+                                .anyMatch(url -> member.clientUrls().contains(url)
+                                        && url.host().equals(member.where())))
+                .findFirst()
+                .map(other -> toFinding(member, clear, "another member runs there now")
+                        .shownBy(Clue.read(
+                                seen.at(),
+                                member.where() + " answers as member " + other.id() + ", not as " + member.id() + "."))
+                        .curedBy(new Cure.Command(
+                                "Remove the old entry. The host is not touched:", BotCommand.remove(member.id()))));
+    }
+
+    private static Optional<Finding> detectCleanedHost(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        var at = new Address(member.where());
+        var units = seen.hosts().stream().flatMap(host -> host.unit().stream()).toList();
+        if (!isCleaned(at, seen) || units.isEmpty()) {
+            return Optional.empty();
+        }
+        var remove = BotCommand.remove(at);
+        if (units.stream().noneMatch(HostView.UnitFacts::isPod)) {
+            var words =
+                    "If the host was cleaned or installed anew on purpose, remove the entry. Its disk is not touched:";
+            return Optional.of(toFinding(member, clear, "etcd is not installed there any more")
+                    .shownBy(Clue.read(seen.at(), at + " has no unit and no process of etcd."))
+                    .curedBy(new Cure.Command(words, remove)));
+        }
+        var lacks = at + " has neither " + Container.MANIFEST + " nor a write-ahead log in " + KUBEADM_DATA + ".";
+        var join = new Cure.ByHand(
+                "To bring the node back, run this on another control-plane node. It prints the `kubeadm join` for " + at
+                        + ".",
+                "kubeadm token create --print-join-command --certificate-key"
+                        + " \"$(kubeadm init phase upload-certs --upload-certs | tail -n 1)\"");
+        return Optional.of(toFinding(member, clear, "the node has no etcd any more, as after `kubeadm reset`")
+                .shownBy(Clue.read(seen.at(), lacks))
+                .curedBy(
+                        new Cure.Command("Remove the entry. Until then no control-plane node can join:", remove),
+                        join));
+    }
+
+    /// Whether the host has no etcd and, as far as its files were listed, neither a manifest nor a log.
+    public static boolean isCleaned(Address host, ClusterState seen) {
+        return seen.facts(host)
+                        .filter(facts -> facts.owner() instanceof HostView.Nobody)
+                        .isPresent()
+                && seen.exam()
+                        .of(host)
+                        .filter(exam -> exam.files().stream()
+                                .noneMatch(file -> file.path().equals(Container.MANIFEST)
+                                        || file.path().endsWith(".wal")))
+                        .isPresent();
+    }
+
+    private static Finding toFinding(Member member, ClusterHealth.Clear clear, String why) {
+        return LEFTOVER.on(
+                        new Address(member.where()), member.where() + " is still in the member list, but " + why + ".")
+                .meaning("The entry counts for the quorum and cannot vote: "
+                        + clear.quorum().words() + ".");
+    }
+}

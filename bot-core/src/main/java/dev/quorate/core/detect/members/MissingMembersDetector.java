@@ -1,0 +1,103 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.facts.AbsentHostCures;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no
+/// members.
+public final class MissingMembersDetector implements Detector {
+    public static final Code FEW = new Code(
+            "few-members",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "The cluster is healthy, but has fewer members than it should.",
+            "A recovery was not finished, or members were removed.",
+            "`add member NAME at ADDRESS`, or `add members X,Y`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(FEW);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of();
+        }
+        var voters = clear.voters();
+        var outside = seen.endpoints().stream()
+                .map(view -> view.endpoint().address())
+                .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
+                .toList();
+        if (2 * voters.size() < seen.endpoints().size()) {
+            return List.of(FEW.inCluster("Most members are gone: my configuration has "
+                            + seen.endpoints().size() + " endpoints, and "
+                            + Amounts.count(voters.size(), "voter is", "voters are") + " left.")
+                    .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
+                            + " stops the cluster."
+                            + (seen.lineage().heldDown().isEmpty()
+                                    ? " If the others were removed on purpose, take them out of `endpoints` in my"
+                                            + " configuration."
+                                    : ""))
+                    .curedBy(adviseAdding(outside, clear, seen)));
+        }
+        var leftOut =
+                outside.stream().filter(seen.lineage().heldDown()::contains).toList();
+        return leftOut.isEmpty()
+                ? List.of()
+                : List.of(FEW.inCluster(
+                                "A plan of mine has left " + Formats.joinWithAnd(leftOut) + " out of the cluster.")
+                        .shownBy(Clue.read(seen.at(), clear.quorum().words()))
+                        .curedBy(adviseAdding(leftOut, clear, seen)));
+    }
+
+    /// No member is added before all others are healthy voters that it can reach, and their findings say how.
+    private static List<Cure> adviseAdding(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
+        if (clear.healthyVoters().size() < clear.members().size()
+                || clear.voters().stream()
+                        .flatMap(voter -> Whereabouts.of(seen, clear.id(), voter).stream())
+                        .anyMatch(Whereabouts::isMisaddressed)) {
+            return List.of();
+        }
+        var away = outside.stream()
+                .filter(host -> AbsentHostCures.isAway(host, seen))
+                .toList();
+        var otherwise = Spares.in(seen).stream()
+                .findFirst()
+                .<Cure>map(spare -> new Cure.Command("Add another host.", BotCommand.add(spare, seen)))
+                .orElse(new Cure.ByHand(
+                        "Prepare other hosts and add them, or take those that have left out of `endpoints` in"
+                                + " my configuration."));
+        var ready = outside.stream().filter(host -> seen.unit(host).isPresent()).toList();
+        if (ready.isEmpty()) {
+            return List.of(
+                    away.isEmpty()
+                            ? otherwise
+                            : new Cure.Choice(
+                                    AbsentHostCures.askIfReturning(away),
+                                    AbsentHostCures.adviseBringBack(away, seen),
+                                    List.of(otherwise)));
+        }
+        var words = ready.size() == 1
+                ? "Bring " + ready.getFirst() + " back:"
+                : "Bring the others back. They join one at a time:";
+        return List.of(new Cure.Command(words, BotCommand.add(ready, seen)));
+    }
+}

@@ -1,0 +1,158 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
+/// cannot be changed without a quorum, so the settings have to go back first.
+public final class PeerSchemeDetector implements Detector {
+    public static final Code DIFFERS = new Code(
+            "peer-scheme-differs",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "`tls: first record does not look like a TLS handshake` between members.",
+            "TLS was switched on or off in the settings, and not in the member list.",
+            "Listen as the member list says. Then switch one member at a time.");
+
+    private static final String NO_HANDSHAKE = "first record does not look like a TLS handshake";
+
+    /// A member that listens at `own`, and is called with the other scheme.
+    private record Mismatch(ObservedMember member, List<Url> own, Clue clue) {
+        String calledScheme() {
+            return own.getFirst().scheme().equals("https") ? "http" : "https";
+        }
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DIFFERS);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var misaddressed = new PeerUrlDetector().in(seen);
+        var all = ObservedMember.all(seen).stream()
+                .filter(member -> misaddressed.stream().noneMatch(found -> found.isOn(member.host())))
+                .flatMap(member -> findMismatch(member).stream())
+                .toList();
+        return all.stream().map(one -> toFinding(one, all)).toList();
+    }
+
+    private static Optional<Mismatch> findMismatch(ObservedMember member) {
+        var own = member.unit()
+                .filter(_ -> member.isRunning())
+                .map(unit -> UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS"))
+                .orElse(List.of());
+        if (own.stream().map(Url::scheme).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        var scheme = own.getFirst().scheme();
+        var listed = listedPeerUrls(member);
+        var evidence = listed.isEmpty()
+                ? findLogEvidence(member, scheme)
+                : Optional.of(listed)
+                        .filter(urls ->
+                                urls.stream().noneMatch(url -> url.scheme().equals(scheme)))
+                        .map(urls -> Clue.read(member.seen().at(), "The member list has " + Amounts.list(urls) + "."));
+        return evidence.map(found -> new Mismatch(member, own, found));
+    }
+
+    /// Its peer URLs in the member list; none if no list is known.
+    private static List<Url> listedPeerUrls(ObservedMember member) {
+
+        var id = findMemberId(member);
+        return member.memberList().stream()
+                .filter(entry -> id.equals(Optional.of(entry.id())))
+                .flatMap(entry -> entry.peerUrls().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Members that have found no quorum since their start answer nobody, so only their logs tell.
+    private static Optional<Clue> findLogEvidence(ObservedMember member, String scheme) {
+        if (!(member.health() instanceof ClusterHealth.NoQuorum)) {
+            return Optional.empty();
+        }
+        return member.others().stream()
+                .flatMap(caller -> scheme.equals("https")
+                        ? findPlainCalls(caller, member).stream()
+                        : findFailedCalls(caller, member, NO_HANDSHAKE + "|HTTP response to HTTPS client").stream())
+                .findFirst();
+    }
+
+    /// Older versions do not log at which port they were called. There the caller must have failed too, or it may be
+    /// a client on that host.
+    private static List<Clue> findPlainCalls(ObservedMember caller, ObservedMember member) {
+        var failed = !findFailedCalls(caller, member, "EOF|malformed HTTP response|connection reset")
+                .isEmpty();
+        return ObservedMember.lastAsEvidence(member.searchLog(Pattern.compile("rejected connection"
+                + (failed ? "(?! on client)" : " on peer") + ".*[\"\\[]"
+                + Pattern.quote(caller.host().value())
+                + "\\]?:\\d.*" + NO_HANDSHAKE)));
+    }
+
+    private static List<Clue> findFailedCalls(ObservedMember caller, ObservedMember member, String errors) {
+        return findMemberId(member)
+                .map(id -> ObservedMember.lastAsEvidence(caller.searchLog(Pattern.compile(
+                        "(?:remote-peer-id\":\"|for peer |failed to dial )" + id.hex() + ".*(?:" + errors + ")"))))
+                .orElse(List.of());
+    }
+
+    private static Optional<MemberId> findMemberId(ObservedMember member) {
+        return member.id().or(() -> member.seen().wal(member.host()).map(HostView.WalIdentity::member));
+    }
+
+    private static Finding toFinding(Mismatch one, List<Mismatch> all) {
+        var member = one.member();
+        var host = member.host();
+        var urls = one.own().stream()
+                .map(url -> new Url(one.calledScheme(), url.host(), url.port()).toString())
+                .collect(Collectors.joining(","));
+        var alike = all.stream()
+                .filter(other -> !other.member().host().equals(host)
+                        && other.calledScheme().equals(one.calledScheme()))
+                .map(other -> other.member().host())
+                .toList();
+        var unit = member.unit().orElseThrow();
+        return DIFFERS.on(
+                        host,
+                        host + " listens for its peers with "
+                                + one.own().getFirst().scheme() + ", but they call it with " + one.calledScheme() + ".")
+                .shownBy(one.clue())
+                .meaning("Members call each other as the member list says, whatever their settings say."
+                        + " The data needs no recovery.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host + ", set " + member.locateSetting("listen-peer-urls") + " to " + urls + "."
+                                + (one.calledScheme().equals("http")
+                                        ? " That traffic is not encrypted."
+                                        : " That needs its peer certificate and key in the settings.")
+                                + (alike.isEmpty() ? "" : " Change the scheme on " + Amounts.list(alike) + " too.")
+                                + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
+                        unit.isPod()
+                                ? List.of()
+                                : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name())))
+                .curedBy(new Cure.Command(
+                        "To switch later, take one member at a time while all are healthy. Change its listen and"
+                                + " advertise peer URLs, restart it, and correct the member list.",
+                        BotCommand.fixPeerUrl(host),
+                        Cure.Turn.AFTERWARDS));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.quorate.core.detect.members;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.detect.facts.ObservedMember;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// What the table of versions says of the versions that run, and members that run different ones.
+public final class VersionDetector implements Detector {
+    static final Code KNOWN = new Code(
+            "version-has-known-bug",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "None, until a member crashes or restarts.",
+            "This release of etcd has a bug that can strike at any time.",
+            "Install a release without it, on one member at a time.");
+    static final Code MIXED = new Code(
+            "versions-mixed",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "None.",
+            "The members run different versions, as during an upgrade.",
+            "Finish the upgrade.");
+
+    private static final Pattern PANIC =
+            Pattern.compile("panic.*(?:remove|ConfChange|promot)", Pattern.CASE_INSENSITIVE);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(KNOWN, MIXED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var running = new TreeMap<Version, List<Address>>();
+        seen.answered()
+                .forEach(view -> running.computeIfAbsent(view.status().version(), _ -> new ArrayList<>())
+                        .add(view.endpoint().address()));
+        var found = new ArrayList<Finding>();
+        for (var effect : VersionEffect.values()) {
+            if (effect.moment() == VersionEffect.Moment.ANY_TIME) {
+                running.keySet().stream()
+                        .filter(effect::in)
+                        .findFirst()
+                        .ifPresent(version -> found.add(knownBugFinding(effect, version, seen)));
+            }
+        }
+        if (running.size() > 1) {
+            found.add(mixedVersionsFinding(running));
+        }
+        return found;
+    }
+
+    private static Finding knownBugFinding(VersionEffect effect, Version version, ClusterState seen) {
+        var remedy = effect.remedy().replace("`", "");
+        var finding = KNOWN.inCluster("etcd " + version + " " + effect.effect() + " (" + effect.source() + ").")
+                .curedBy(new Cure.ByHand(remedy.substring(0, 1).toUpperCase(Locale.ROOT) + remedy.substring(1) + "."));
+        return explainsSymptoms(effect, seen)
+                ? finding.as(Severity.WARNING).meaning("That may be what has happened here.")
+                : finding;
+    }
+
+    private static boolean explainsSymptoms(VersionEffect effect, ClusterState seen) {
+        if (effect == VersionEffect.CRASH_PARTS_DATA) {
+            return seen.health() instanceof ClusterHealth.Clear clear
+                    && (clear.isCorrupt() || DataComparison.of(seen, clear) instanceof DataComparison.Different);
+        }
+        return effect == VersionEffect.RESTART_PANICS
+                && ObservedMember.all(seen).stream()
+                        .anyMatch(member -> !member.isAnswering()
+                                && !member.searchLog(PANIC).isEmpty());
+    }
+
+    private static Finding mixedVersionsFinding(SortedMap<Version, List<Address>> running) {
+        var oldest = running.firstKey();
+        var where = running.entrySet().stream()
+                .map(entry -> entry.getKey() + " on " + Amounts.list(entry.getValue()))
+                .collect(Collectors.joining("; "));
+        return MIXED.inCluster("The members run different versions: " + where + ".")
+                .meaning(
+                        oldest.sameMinor(running.lastKey())
+                                ? ""
+                                : "The cluster works as " + oldest.major() + "." + oldest.minor()
+                                        + " until the last member is upgraded.")
+                .curedBy(new Cure.ByHand("Bring all members to one version, one member after the other."));
+    }
+}

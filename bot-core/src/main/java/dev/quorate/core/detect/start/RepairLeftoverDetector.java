@@ -1,0 +1,131 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a repair has left on a host, and what the next start of etcd would read.
+
+public final class RepairLeftoverDetector implements Detector {
+    private static final Code FORCE = newCode(
+            "force-new-cluster-left",
+            "Nothing, until etcd restarts and throws all other members out.",
+            "force-new-cluster is still set after a recovery.",
+            "Take the setting out. No restart is needed.");
+    private static final Code FILES = newCode(
+            "repair-files-left",
+            "Nothing, until etcd restarts with settings that were meant for one start.",
+            "A repair did not remove its drop-ins.",
+            "Finish or abort the run, or remove the files.");
+    private static final Code MANIFEST = newCode(
+            "second-manifest",
+            "Changes to etcd's manifest have no effect, or the pod flaps.",
+            "A copy of the manifest lies in kubelet's folder, and kubelet reads it too.",
+            "Move the copy out of that folder.");
+
+    private static Code newCode(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.CLUSTER, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(FORCE, FILES, MANIFEST);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedHost.all(seen)
+                .flatMap(host -> host.unit().stream()
+                        .flatMap(unit -> Stream.of(
+                                detectForceFlag(host, unit).or(() -> detectLeftFiles(host, unit)),
+                                detectSecondManifest(host, unit))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Finding> detectForceFlag(ObservedHost host, UnitFacts unit) {
+        return Optional.of(unit)
+                .filter(UnitFacts::forcesNewCluster)
+                .map(_ -> FORCE.on(host.address(), "force-new-cluster is still set on " + host.address() + ".")
+                        .shownBy(describeLeftFiles(host, unit))
+                        .meaning("The next restart of etcd there throws every other member out and splits the cluster.")
+                        .curedBy(wasLeftByBot(unit) ? adviseFinishRun() : adviseUnset(host, unit)));
+    }
+
+    private static Cure adviseUnset(ObservedHost host, UnitFacts unit) {
+        var cures = new HostCures(host);
+        return new Cure.ByHand(
+                "On " + host.address() + ", take force-new-cluster out of " + cures.settingsFiles() + ". "
+                        + (unit.isPod()
+                                ? "kubelet then restarts the pod without it."
+                                : "Do not restart etcd before that."),
+                cures.reloadCommands());
+    }
+
+    private static Optional<Finding> detectLeftFiles(ObservedHost host, UnitFacts unit) {
+        var remove = "If that repair is over, remove these files on " + host.address() + ". Then reload systemd.";
+        return listLeftFiles(unit).isEmpty()
+                ? Optional.empty()
+                : Optional.of(FILES.on(host.address(), "A repair has left settings on " + host.address() + ".")
+                        .shownBy(describeLeftFiles(host, unit))
+                        .meaning("They were meant for one start. The next start of etcd reads them again.")
+                        .curedBy(
+                                wasLeftByBot(unit)
+                                        ? adviseFinishRun()
+                                        : new Cure.ByHand(remove, "systemctl daemon-reload")));
+    }
+
+    private static List<Clue> describeLeftFiles(ObservedHost host, UnitFacts unit) {
+        return listLeftFiles(unit).stream()
+                .map(path -> host.evidence(path + " is still there."))
+                .toList();
+    }
+
+    private static List<String> listLeftFiles(UnitFacts unit) {
+        return Stream.concat(
+                        unit.dropIns().stream().filter(file -> Repairs.isOne(file.fileName())),
+                        unit.settingsFiles().stream())
+                .map(HostView.DropIn::path)
+                .toList();
+    }
+
+    private static boolean wasLeftByBot(UnitFacts unit) {
+        return listLeftFiles(unit).stream().anyMatch(path -> path.contains("/" + Repairs.PREFIX));
+    }
+
+    private static Cure adviseFinishRun() {
+        return new Cure.Command(
+                "A run of mine wrote that. If it is still open, resume or abort it. Otherwise my next plan for this"
+                        + " host removes it first.",
+                BotCommand.STATUS);
+    }
+
+    private static Optional<Finding> detectSecondManifest(ObservedHost host, UnitFacts unit) {
+        return unit.rivals().isEmpty()
+                ? Optional.empty()
+                : Optional.of(MANIFEST.on(
+                                host.address(), "kubelet on " + host.address() + " has a second manifest for etcd.")
+                        .as(host.isUp() || !host.isMember() ? Severity.NOTE : Severity.WARNING)
+                        .shownBy(unit.rivals().stream()
+                                .map(rival -> new Clue(host.seen().at(), rival.path(), true))
+                                .toList())
+                        .meaning("kubelet reads every file in that folder, and either manifest may win.")
+                        .curedBy(new Cure.ByHand("On " + host.address() + ", move the copy out of "
+                                + Container.MANIFESTS + ". The pod may restart.")));
+    }
+}

@@ -1,0 +1,222 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Members that run, and would not come back from a restart. The process goes by what it read at its start; this goes
+/// by what lies on the disk now.
+public final class RestartRiskDetector implements Detector {
+    private static final Code FILE = newCode(
+            "restart-lacks-file",
+            "A certificate, a key, a file of settings, the program or its image is gone or unusable.",
+            "Put it back before anything restarts etcd.");
+    private static final Code SETTING = newCode(
+            "restart-bad-setting",
+            "The installed etcd refuses the settings on disk, or the unit is masked.",
+            "Correct the setting before anything restarts etcd.");
+    private static final Code VERSION = newCode(
+            "restart-unfit-version",
+            "The installed etcd is older than the cluster, skips a minor version, or refuses the data.",
+            "Install the version that runs, or the next minor one.");
+    private static final Code DATA = newCode(
+            "restart-without-data",
+            "The data directory in the settings does not hold the member's log, or etcd may not write there.",
+            "Correct the setting, the mount or the owner.");
+    private static final Code QUOTA = newCode(
+            "restart-small-quota",
+            "The quota in the settings on disk is smaller than the database, so a restart raises NOSPACE.",
+            "Raise the quota before anything restarts etcd.");
+    private static final Code KEY = new Code(
+            "certificate-unusable",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd runs, and every new TLS connection to it fails.",
+            "A certificate's file is broken, or its key belongs to another.",
+            "Put both in place. etcd needs no restart.");
+
+    public static final Code UNLOADED = new Code(
+            "unit-not-reloaded",
+            Layer.PROCESS,
+            Severity.NOTE,
+            "systemctl warns that the unit \"changed on disk\".",
+            "The unit or a drop-in was changed, and systemd has not read it.",
+            "Read the change, then reload systemd.");
+    private static final Code READY = new Code(
+            "other-version-installed",
+            Layer.PROCESS,
+            Severity.NOTE,
+            "None yet.",
+            "Another etcd is installed than the one that runs. Any restart changes the version.",
+            "`restart members`, at a time of your choice.");
+
+    private static Code newCode(String id, String cause, String cure) {
+        return new Code(id, Layer.PROCESS, Severity.WARNING, "Nothing, until etcd restarts.", cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(FILE, SETTING, VERSION, DATA, QUOTA, KEY, UNLOADED, READY);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ObservedHost.all(seen)
+                .filter(ObservedHost::isMember)
+                .flatMap(host -> host.isUp()
+                        ? host.unit().stream().flatMap(unit -> detectOnHost(host, unit))
+                        : detectBadKey(host).stream())
+                .toList();
+    }
+
+    /// Of a member that cannot be reached, only the keys were tried.
+    private static Optional<Finding> detectBadKey(ObservedHost host) {
+        return host.inspection()
+                .flatMap(HostExam::nextStart)
+                .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
+                .flatMap(preflight -> preflight.lacks().stream().findFirst())
+                .map(lack -> KEY.on(
+                                host.address(),
+                                "etcd on " + host.address() + " takes no new connection: " + lack.why() + ".")
+                        .meaning("That harms no data. Do not restart etcd: it would not come back.")
+                        .curedBy(new Cure.ByHand(lack.cure())));
+    }
+
+    /// The first cause often brings on the later ones: a missing file of settings also hides the data directory.
+    private static Stream<Finding> detectOnHost(ObservedHost host, UnitFacts unit) {
+        var step = host.member().flatMap(member -> VersionStep.of(host.seen(), member, host.address()));
+        var failing = step.filter(known -> !known.isAllowedDowngrade(unit))
+                .flatMap(known -> checkVersion(host, known))
+                .or(() -> new StartSettingsCheck(host, unit).findProblem().map(lack -> toFinding(host, lack)))
+                .or(() -> host.inspection().flatMap(HostExam::nextStart).stream()
+                        .flatMap(preflight -> preflight.lacks().stream())
+                        .findFirst()
+                        .map(lack -> toFinding(host, new StartSettingsCheck(host, unit).addSettingsFiles(lack))))
+                .or(() -> checkDataDirectory(host, unit))
+                .or(() -> checkQuota(host, unit));
+        return Stream.concat(
+                failing.or(() -> step.flatMap(known -> detectPendingUpgrade(host, known))).stream(),
+                detectPendingReload(host, unit).stream());
+    }
+
+    private static Optional<Finding> checkQuota(ObservedHost host, UnitFacts unit) {
+        return new StartQuotaCheck(host, unit)
+                .check(StartRequest.toRejoin(host.address(), host.seen()))
+                .filter(_ -> !unit.masked())
+                .map(lack -> QUOTA.on(
+                                host.address(),
+                                "A restart of etcd on " + host.address() + " would stop all writes: " + lack.why()
+                                        + ".")
+                        .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.")
+                        .curedBy(new Cure.ByHand(lack.cure())));
+    }
+
+    private static Finding toFinding(ObservedHost host, StartTrial.Lack lack) {
+        var code = switch (lack.kind()) {
+            case FILE -> FILE;
+            case SETTING -> SETTING;
+            case VERSION -> VERSION;
+        };
+        return failingRestart(code, host, lack.why()).curedBy(new Cure.ByHand(lack.cure()));
+    }
+
+    private static Finding failingRestart(Code code, ObservedHost host, String why) {
+        return code.on(
+                        host.address(),
+                        "etcd on " + host.address() + " would not come back from a restart: " + why + ".")
+                .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.");
+    }
+
+    private static Optional<Finding> checkVersion(ObservedHost host, VersionStep step) {
+        var installed = "etcd " + step.to() + " is installed, and the cluster runs " + VersionStep.line(step.oldest());
+        var again = "Install etcd " + step.from() + " on " + host.address() + " again.";
+        return switch (step.kind()) {
+            case NONE, NEWER_PATCH, OLDER_PATCH, NEXT_MINOR, BACK -> Optional.empty();
+            case TOO_OLD ->
+                Optional.of(failingRestart(VERSION, host, installed)
+                        .curedBy(new Cure.ByHand(
+                                again + " A downgrade needs `etcdctl downgrade` first, and I do not carry one out.")));
+            case TOO_NEW ->
+                Optional.of(failingRestart(VERSION, host, installed)
+                        .curedBy(new Cure.ByHand(
+                                again + " etcd is upgraded by one minor version at a time, on all members.")));
+        };
+    }
+
+    private static Optional<Finding> detectPendingUpgrade(ObservedHost host, VersionStep step) {
+        return step.kind() == VersionStep.Kind.NONE
+                ? Optional.empty()
+                : Optional.of(READY.on(
+                                host.address(),
+                                host.address() + " runs etcd " + step.from() + ", and its next start runs " + step.to()
+                                        + ".")
+                        .meaning("A crash or a reboot changes the version too.")
+                        .curedBy(new Cure.Command(
+                                "Once that version is installed on all hosts, restart one member at a time.",
+                                BotCommand.RESTART_MEMBERS)));
+    }
+
+    private static Optional<Finding> detectPendingReload(ObservedHost host, UnitFacts unit) {
+        if (!unit.needsReload() || unit.masked()) {
+            return Optional.empty();
+        }
+        var at = host.address();
+        var summary = "The files of " + unit.name() + " on " + at + " were changed, and systemd has not read them.";
+        var cure = "On " + at
+                + ", read the change. If it is right, reload systemd, which restarts nothing. Then ask again.";
+        return Optional.of(UNLOADED.on(at, summary)
+                .meaning("The next reload or boot applies the change. I cannot tell yet whether etcd starts with it.")
+                .curedBy(new Cure.ByHand(cure, "systemctl cat " + unit.name(), "systemctl daemon-reload")));
+    }
+
+    /// A disk that is not mounted has a finding of its own.
+    private static Optional<Finding> checkDataDirectory(ObservedHost host, UnitFacts unit) {
+        var data = host.data()
+                .filter(_ -> host.symptoms().absentMounts().isEmpty()
+                        && !unit.masked()
+                        && EtcdCommand.of(unit).isPresent())
+                .orElse(null);
+        var member = host.member().orElse(null);
+        if (data == null || member == null || host.endpoints().count() > 1) {
+            return Optional.empty();
+        }
+        if (data.wal().filter(log -> log.member().equals(member.id())).isEmpty()) {
+            return Optional.of(failingRestart(DATA, host, data.path() + " does not hold the log of this member")
+                    .curedBy(new Cure.ByHand(
+                            "On " + host.address() + ", see which files etcd has open. Correct the data directory in "
+                                    + new HostCures(host).settingsFiles() + ", or the mount above it. If the files were"
+                                    + " deleted, save a snapshot and replace the member.",
+                            "ls -l /proc/$(pgrep -ox etcd)/fd")));
+        }
+        var strangers = host.view().facts().ownersBesides(host.user());
+        return host.user().matches("root|\\d+") || unit.container().isPresent() || strangers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(failingRestart(
+                                DATA,
+                                host,
+                                "files in " + data.path() + " belong to " + Amounts.list(List.copyOf(strangers)))
+                        .curedBy(new Cure.ByHand(
+                                "On " + host.address() + ", give them back to " + host.user() + ".",
+                                "chown -hR " + Formats.shellWord(host.user()) + ": "
+                                        + Formats.shellWord(data.path()))));
+    }
+}

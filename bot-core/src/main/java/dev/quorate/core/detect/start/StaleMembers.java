@@ -1,0 +1,22 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StoredMembers;
+import java.util.List;
+
+/// The entries of one database that contradict the cluster's member list. etcd 3.6 would trust them.
+///
+/// - `learners`: the voters that the database still has as learners
+public record StaleMembers(List<Member> learners, List<StoredMembers.One> removed) {
+    public static StaleMembers of(List<StoredMembers.One> stored, ClusterHealth.Clear cluster) {
+        return new StaleMembers(
+                stored.stream()
+                        .filter(StoredMembers.One::learner)
+                        .flatMap(one -> cluster.member(one.id()).filter(Member::voter).stream())
+                        .toList(),
+                stored.stream()
+                        .filter(one -> cluster.member(one.id()).isEmpty())
+                        .toList());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.facts.ObservedHost;
+
+/// The one answer to "may etcd start on this host now?". The runner asks right before every action whose effects can
+/// start etcd. Planning and the detectors ask too, so that cards and advice say what the run will do.
+///
+/// It asks three questions, and the first objection stands:
+///
+/// 1. Can a majority form without the furthest copy? [StartSafety] answers.
+/// 2. Will the member come back with these settings and this quota? [StartSettingsCheck] and [StartQuotaCheck] answer.
+/// 3. Does the start change the cluster's version for good? [StartVersionCheck] answers.
+public final class StartGate {
+    private StartGate() {}
+
+    /// `seen` must hold the stored data of all hosts. A masked unit shows no settings, so the answer is then unknown.
+    public static StartVerdict judge(StartRequest start, ClusterState seen) {
+        var data = new StartSafety(seen, start).verdict();
+        return data instanceof StartVerdict.Safe ? judgeSettings(start, seen) : data;
+    }
+
+    /// For planning. Data that cannot be compared before the plan has stopped the member, or has put it there, is left
+    /// to the run, which asks again.
+    public static StartVerdict forecast(StartRequest start, ClusterState seen) {
+        var isThere = start.kind() != StartRequest.Kind.NEW_MEMBER
+                && !start.pending().changed().contains(start.host())
+                && seen.unit(start.host()).filter(UnitFacts::running).isEmpty();
+        return isThere && new StartSafety(seen, start).verdict() instanceof StartVerdict.Unsafe unsafe
+                ? unsafe
+                : judgeSettings(start, seen);
+    }
+
+    public static StartVerdict judgeSettings(StartRequest start, ClusterState seen) {
+        return ObservedHost.at(start.host(), seen)
+                .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> judgeUnit(start, host, unit)))
+                .orElseGet(() -> new StartVerdict.Unknown(
+                        "I cannot read the settings of etcd on " + start.host() + ".", Remedy.diagnose(start.host())));
+    }
+
+    private static StartVerdict judgeUnit(StartRequest start, ObservedHost host, UnitFacts unit) {
+        if (unit.forcesNewCluster() && start.kind() != StartRequest.Kind.ALONE) {
+            return refuseSettings(
+                    "force-new-cluster is set on " + host.address()
+                            + ", so a start would throw every other member out.",
+                    "On " + host.address() + ", take that setting out, and run `systemctl daemon-reload`.");
+        }
+        return new StartSettingsCheck(host, unit)
+                .findRefusedSetting()
+                .map(lack -> refuseSettings(
+                        "etcd on " + host.address() + " would not start: " + lack.why() + ".", lack.cure()))
+                .or(() -> new StartQuotaCheck(host, unit)
+                        .check(start)
+                        .map(lack -> refuseSettings(
+                                "A start of etcd on " + host.address() + " would stop all writes: " + lack.why() + ".",
+                                lack.cure())))
+                .orElseGet(() -> new StartVersionCheck(host.seen(), start).verdict());
+    }
+
+    static StartVerdict refuseSettings(String why, String instead) {
+        return new StartVerdict.Unsafe(StartVerdict.Reason.SETTINGS, why, instead);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.StartTrial.Lack;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds a quota of the next start that the member's database already fills. etcd starts with it, and at the next
+/// write raises the alarm NOSPACE, which stops writes on all members.
+record StartQuotaCheck(ObservedHost host, UnitFacts unit) {
+
+    /// The database that the member will have.
+    private record Database(long bytes, List<Alarm> alarms) {}
+
+    /// Returns nothing where the alarm is raised already: the start then changes nothing, and may be part of the cure.
+    Optional<Lack> check(StartRequest start) {
+        var quota = quotaAtStart(start);
+        return databaseAtStart(start)
+                .filter(database ->
+                        fillsQuota(database.bytes(), quota.bytes(), start) && quota.bytes() < start.fullAt())
+                .filter(database -> start.fullAt() != Long.MAX_VALUE
+                        || database.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE))
+                .map(database -> new Lack(
+                        StartTrial.Kind.SETTING,
+                        describeExcess(database.bytes(), quota),
+                        adviseRaise(database.bytes(), quota) + adviseOnOtherMembers(database.bytes(), start)));
+    }
+
+    private MemberQuota quotaAtStart(StartRequest start) {
+        return MemberQuota.forHost(host.address(), host.seen(), start.pending().stopped());
+    }
+
+    /// A member that comes back with the quota of the others needs no room for a request: they are as close to it, and
+    /// `free space` may need its vote.
+    private boolean fillsQuota(long bytes, long quota, StartRequest start) {
+        return bytes >= quota
+                || (MemberQuota.isNearlyFull(bytes, quota)
+                        && (start.kind() == StartRequest.Kind.NEW_MEMBER
+                                || MemberQuota.smallestOfOthers(host.address(), host.seen(), Set.of())
+                                        .filter(others -> quota < others)
+                                        .isPresent()));
+    }
+
+    private String describeExcess(long bytes, MemberQuota quota) {
+        var unread = "I cannot read the quota in its settings. ";
+        var source = switch (quota.source()) {
+            case SETTINGS -> "the quota in its settings is only ";
+            case OWN_METRIC -> unread + "It runs with only ";
+            case OTHER_MEMBERS -> unread + "Another member has only ";
+            case DEFAULT -> unread + "etcd's default is only ";
+        };
+        return "the database has " + Amounts.bytes(bytes) + ", and " + source + Amounts.bytes(quota.bytes());
+    }
+
+    private String adviseRaise(long bytes, MemberQuota quota) {
+        return "On " + host.address() + ", raise quota-backend-bytes to at least " + 2 * bytes + " in "
+                + new HostCures(host).settingsFiles()
+                + (quota.source() == MemberQuota.Source.SETTINGS
+                        ? ""
+                        : ". Write it there as a plain number, and take it out of any wrapper script")
+                + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`.");
+    }
+
+    /// All members hold the same database. Naming them at once saves a refusal for each.
+    private String adviseOnOtherMembers(long bytes, StartRequest start) {
+        var voters = host.seen().voterHosts();
+        return ObservedHost.all(host.seen())
+                .filter(other ->
+                        voters.contains(other.address()) && !other.address().equals(host.address()))
+                .flatMap(other ->
+                        other.unit().filter(its -> !its.masked()).map(its -> new StartQuotaCheck(other, its)).stream())
+                .filter(other -> other.quotaAtStart(start).source() == MemberQuota.Source.SETTINGS
+                        && other.quotaAtStart(start).bytes() <= bytes)
+                .map(other -> " " + other.adviseRaise(bytes, other.quotaAtStart(start)))
+                .collect(Collectors.joining());
+    }
+
+    private Optional<Database> databaseAtStart(StartRequest start) {
+        var seen = host.seen();
+        if (start.pending().snapshot().isPresent()) {
+            return seen.snapshots().stream()
+                    .filter(snapshot -> start.pending().snapshot().get().equals(snapshot.path()))
+                    .map(snapshot -> new Database(snapshot.bytes(), snapshot.alarms()))
+                    .findFirst();
+        }
+        // A new member ends up with the database of whichever member leads. Its plan takes care of a `RaftLogReplay`.
+        var sources = start.kind() == StartRequest.Kind.NEW_MEMBER
+                ? seen.addresses().stream()
+                        .filter(other -> !other.equals(host.address())
+                                && !start.givenUp().contains(other)
+                                && (host.quorum().isEmpty()
+                                        || !start.givenUp().isEmpty()
+                                        || findAnswer(other).isPresent()))
+                : Stream.of(host.address());
+        return sources.flatMap(source -> databaseOn(source, start).stream())
+                .max(Comparator.comparingLong(Database::bytes));
+    }
+
+    private Optional<Database> databaseOn(Address source, StartRequest start) {
+        return findAnswer(source)
+                .map(view -> view.status().dbBytes())
+                .or(() -> storedDatabase(source).map(DatabaseEnd::bytes))
+                .map(bytes -> new Database(bytes, findAlarms(start)));
+    }
+
+    /// Without a quorum, the furthest copy tells the alarms, since a member that was down has missed their end. Where
+    /// that copy is in use and was not read, the member's own alarms count if it is as full.
+    private List<Alarm> findAlarms(StartRequest start) {
+        var seen = host.seen();
+        var furthest = Copy.furthestFirst(seen.addresses(), other -> Copy.on(other, seen))
+                .getFirst();
+        var isAsFull = findAnswer(furthest)
+                .filter(view -> view.status().dbBytes() >= quotaAtStart(start).bytes())
+                .isPresent();
+        return host.quorum()
+                .map(ClusterHealth.Clear::alarms)
+                .or(() -> storedDatabase(furthest)
+                        .or(() -> storedDatabase(host.address()).filter(_ -> isAsFull))
+                        .map(DatabaseEnd::alarms))
+                .orElse(List.of());
+    }
+
+    private Optional<DatabaseEnd> storedDatabase(Address source) {
+        return host.seen().data(source).flatMap(DataDirectory::database);
+    }
+
+    private Optional<EndpointView.Answered> findAnswer(Address source) {
+        return host.seen().answered().stream()
+                .filter(view -> view.endpoint().address().equals(source)
+                        && view.status().version().generation() == Generation.V3)
+                .findFirst();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartTrial.Kind;
+import dev.quorate.core.cluster.StartTrial.Lack;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.facts.Formats;
+import dev.quorate.core.detect.facts.HostCures;
+import dev.quorate.core.detect.facts.ObservedHost;
+import dev.quorate.core.plan.Mask;
+import dev.quorate.core.settings.RenamedFlag;
+import dev.quorate.core.settings.SettingNames;
+import dev.quorate.core.settings.SettingValues;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds a setting with which a running member would not start again, or not be found by the others.
+record StartSettingsCheck(ObservedHost host, UnitFacts unit) {
+    /// Addresses that every host can listen at, and that the list of its addresses does not have in this form.
+    private static final Pattern ALWAYS_THERE = Pattern.compile("0\\.0\\.0\\.0|127\\..*|.*[^\\d.].*");
+
+    Optional<Lack> findProblem() {
+        return checkEnabled()
+                .or(this::findRefusedSetting)
+                .or(this::checkV2Writes)
+                .or(this::checkPeerPort)
+                .or(this::checkListenAddress)
+                .or(this::checkPortsFree);
+    }
+
+    /// Returns a setting that etcd refuses, as far as that shows whether the member runs or not.
+    Optional<Lack> findRefusedSetting() {
+        return checkConfigFile()
+                .or(this::checkRemovedFlags)
+                .or(this::checkDuplicates)
+                .or(this::checkLateSettings);
+    }
+
+    private Optional<Lack> checkEnabled() {
+        if (unit.masked() && !Mask.isOurs(unit)) {
+            return problem(unit.name() + " is masked", "Run `" + Mask.lift(unit) + "` on " + host.address() + ".");
+        }
+        return unit.isPod() && !unit.startsAtBoot()
+                ? problem(
+                        "its manifest is not in kubelet's folder",
+                        "Move " + Container.PARKED + " to " + Container.MANIFEST + " on " + host.address() + ".")
+                : Optional.empty();
+    }
+
+    private Optional<Lack> checkConfigFile() {
+        return unit.configFile()
+                .filter(file -> file.settings().isEmpty()
+                        && file.path().startsWith("/")
+                        && EtcdCommand.of(unit).isPresent())
+                .flatMap(file -> problem(
+                        file.path() + " is missing, empty or not valid YAML",
+                        "Correct that file on " + host.address() + "."));
+    }
+
+    private Optional<Lack> checkRemovedFlags() {
+        return installedVersion()
+                .flatMap(version -> EtcdCommand.flags(unit).stream()
+                        .filter(_ -> unit.container().isPresent()
+                                || EtcdCommand.of(unit).isPresent())
+                        .filter(flag -> DroppedFlags.of(flag, version).isPresent())
+                        .findFirst()
+                        .flatMap(flag -> problemWithEdit(
+                                "etcd " + version + " is installed, which no longer has the flag --"
+                                        + Formats.printable(flag),
+                                RenamedFlag.of(flag)
+                                        .map(renamed -> renamed.adviseFor(unit))
+                                        .orElse("take that flag out"))));
+    }
+
+    /// 3.6 ignores the variable, but not what 3.5 has written with it.
+    private Optional<Lack> checkV2Writes() {
+        var row = VersionEffect.V2_WRITES_STOP_START;
+        return host.member()
+                .flatMap(member -> VersionStep.of(host.seen(), member, host.address()))
+                .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR && row.in(step.from()))
+                .filter(_ -> unit.setting("ETCD_ENABLE_V2")
+                        .filter(value -> !SettingValues.isFalse(value))
+                        .isPresent())
+                .map(step -> new Lack(
+                        Kind.VERSION,
+                        "etcd " + step.to() + " is installed, and " + step.from() + " " + row.effect(),
+                        "Install " + step.from() + " on " + host.address() + " again. Then " + row.remedy() + "."));
+    }
+
+    private Optional<Lack> checkDuplicates() {
+        return EtcdCommand.of(unit)
+                .filter(_ -> installedVersion()
+                        .filter(version -> version.isAtLeast(3, 4, 0))
+                        .isPresent())
+                .flatMap(command -> EtcdCommand.flags(command.words()).stream()
+                        .filter(command.variables()::containsKey)
+                        .findFirst())
+                .flatMap(flag -> problemWithEdit(
+                        SettingNames.toVariable(flag) + " is set both as a variable and as a flag",
+                        "take out the one that was added last"));
+    }
+
+    /// etcd reads these two only after it has opened its data, and the preflight check does not get that far.
+    private Optional<Lack> checkLateSettings() {
+        return checkFormat(
+                        "ETCD_AUTO_COMPACTION_RETENTION",
+                        SettingValues::isRetention,
+                        "write a number or a time such as 24h")
+                .or(() -> checkFormat(
+                                "ETCD_CIPHER_SUITES",
+                                SettingValues::isCipherList,
+                                "write the names that begin with TLS_, without spaces,")
+                        .filter(_ -> unit.configFile().isEmpty()
+                                && listenUrls().anyMatch(url -> url.scheme().equals("https"))));
+    }
+
+    private Optional<Lack> checkFormat(String variable, Predicate<String> isValid, String what) {
+        return unit.setting(variable)
+                .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !isValid.test(value))
+                .flatMap(value ->
+                        problemWithEdit("etcd refuses `" + Formats.printable(value) + "` for " + variable, what));
+    }
+
+    /// Names the files of settings, which the preflight check on the host does not know.
+    Lack addSettingsFiles(Lack found) {
+        return found.kind() == Kind.SETTING
+                ? problemWithEdit(found.why(), "correct that").orElseThrow()
+                : found;
+    }
+
+    /// Something may forward the port, so it only counts if etcd does not listen like that already.
+    private Optional<Lack> checkPeerPort() {
+        var own = UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS");
+        return host.member()
+                .filter(_ ->
+                        seesListeners() && !own.isEmpty() && own.stream().noneMatch(url -> isHeldByEtcd(url.port())))
+                .flatMap(member -> member.peerUrls().stream().findFirst())
+                .filter(listed -> own.stream().noneMatch(url -> url.port() == listed.port()))
+                .flatMap(listed -> problemWithEdit(
+                        "it would listen at " + own.getFirst() + ", and the other members call " + listed,
+                        "correct listen-peer-urls"));
+    }
+
+    private Optional<Lack> checkListenAddress() {
+        var addresses = host.inspection().map(HostExam::addresses).orElse(List.of());
+        return listenUrls()
+                .filter(url -> seesListeners() && !addresses.isEmpty() && !addresses.contains(url.host()))
+                .filter(url -> !ALWAYS_THERE.matcher(url.host()).matches())
+                .findFirst()
+                .flatMap(url -> problemWithEdit(
+                        "it would listen at " + url + ", and the host does not have that address", "correct that URL"));
+    }
+
+    private Optional<Lack> checkPortsFree() {
+        return listenUrls()
+                .filter(url -> seesListeners() && !isHeldByEtcd(url.port()))
+                .flatMap(url -> listeners().filter(other -> other.port() == url.port()))
+                .findFirst()
+                .flatMap(other -> problemWithEdit(
+                        "it would listen on port " + other.port() + ", which " + Formats.printable(other.program())
+                                + " holds",
+                        "choose another port"));
+    }
+
+    private Stream<Url> listenUrls() {
+        return Stream.of("ETCD_LISTEN_PEER_URLS", "ETCD_LISTEN_CLIENT_URLS", "ETCD_LISTEN_METRICS_URLS")
+                .flatMap(variable -> UnitUrls.of(unit, variable).stream());
+    }
+
+    /// A container may have a network of its own, where ports and addresses mean something else.
+    private boolean seesListeners() {
+        return listeners().anyMatch(one -> one.program().startsWith("etcd"));
+    }
+
+    private boolean isHeldByEtcd(int port) {
+        return listeners().anyMatch(one -> one.port() == port && one.program().startsWith("etcd"));
+    }
+
+    private Stream<HostExam.Listener> listeners() {
+        return host.inspection().stream().flatMap(exam -> exam.listeners().stream());
+    }
+
+    private Optional<Version> installedVersion() {
+        return host.view().facts().etcdVersion();
+    }
+
+    private Optional<Lack> problemWithEdit(String why, String what) {
+        return problem(
+                why,
+                "On " + host.address() + ", " + what + " in " + new HostCures(host).settingsFiles()
+                        + (unit.isPod() ? "." : ". Then run `systemctl daemon-reload`."));
+    }
+
+    private static Optional<Lack> problem(String why, String cure) {
+        return Optional.of(new Lack(Kind.SETTING, why, cure));
+    }
+}

@@ -1,0 +1,170 @@
+package dev.quorate.core.detect.start;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Says what a start does to the cluster's version. That version is the oldest member's, and etcd raises it as soon as
+/// all members answer with the next minor version. From then on the old one does not start.
+record StartVersionCheck(ClusterState seen, StartRequest start) {
+
+    StartVerdict verdict() {
+        // A new member joins whatever version the others agree on.
+        if (start.kind() == StartRequest.Kind.NEW_MEMBER) {
+            return new StartVerdict.Safe();
+        }
+        if (start.kind() == StartRequest.Kind.RESTORED) {
+            return judgeRestore();
+        }
+        var stored = storedVersion(start.host()).or(seen::clusterVersion);
+        var running = otherMemberHosts()
+                .flatMap(host -> runningVersion(host).stream())
+                .toList();
+        var agreed = stored.or(() -> Stream.concat(runningVersion(start.host()).stream(), running.stream())
+                .min(Version::compareTo));
+        // A program that does not tell its version may be the one that the others have moved on to.
+        var next = installedVersion(start.host()).or(() -> running.stream().max(Version::compareTo));
+        if (agreed.or(() -> next)
+                .filter(version -> version.generation() == Generation.V2)
+                .isPresent()) {
+            return new StartVerdict.Safe();
+        }
+        if (agreed.isEmpty() || next.isEmpty()) {
+            // A database without a version belongs to a cluster that has not agreed on one yet.
+            var hasNone = agreed.isEmpty() && storedDatabase(start.host()).isPresent();
+            var isKept = otherMemberHosts()
+                    .anyMatch(
+                            host -> agreed.map(old -> keepsClusterAt(old, host)).orElseGet(() -> staysStopped(host)));
+            return hasNone || isKept ? new StartVerdict.Safe() : judgeUnknownVersion();
+        }
+        var from = agreed.get();
+        var to = next.get();
+        return switch (new VersionStep(from, to, from).kind()) {
+            case NONE, NEWER_PATCH, OLDER_PATCH, BACK -> new StartVerdict.Safe();
+            case NEXT_MINOR ->
+                otherMemberHosts().anyMatch(host -> keepsClusterAt(from, host))
+                        ? new StartVerdict.Safe()
+                        : new StartVerdict.Final(start.host(), from, to);
+            // The members that run may all be ahead of the cluster's version, so only the stored one proves this.
+            case TOO_OLD ->
+                stored.isPresent()
+                                && seen.unit(start.host())
+                                        .filter(new VersionStep(from, to, from)::isAllowedDowngrade)
+                                        .isEmpty()
+                        ? refuseVersion(from, to)
+                        : new StartVerdict.Safe();
+            case TOO_NEW -> refuseVersion(from, to);
+        };
+    }
+
+    /// A restore may go back to an older etcd. Planning compares with the cluster that it replaces. By the time of the
+    /// start that data is gone, so the run compares with the card.
+    private StartVerdict judgeRestore() {
+        var isPlanning = start.pending().changed().contains(start.host());
+        var before = isPlanning
+                ? seen.clusterVersion()
+                        .or(() -> seen.answered().stream()
+                                .map(view -> view.status().version())
+                                .min(Version::compareTo))
+                : start.approved().named().filter(_ -> !start.approved().allowsUnknown());
+        return installedVersion(start.host())
+                .map(to -> before.filter(from -> from.compareTo(to) < 0 && !from.sameMinor(to))
+                        .filter(from -> otherMemberHosts()
+                                .noneMatch(host -> installedVersion(host)
+                                        .filter(from::sameMinor)
+                                        .isPresent()))
+                        .<StartVerdict>map(from -> new StartVerdict.Final(start.host(), from, to))
+                        .orElseGet(StartVerdict.Safe::new))
+                .orElseGet(this::judgeUnknownVersion);
+    }
+
+    /// Some installations never tell their version, so people may approve such a start.
+    private StartVerdict judgeUnknownVersion() {
+        var missing = installedVersion(start.host()).isEmpty()
+                ? "which version of etcd is installed on "
+                : "which version of etcd wrote the data on ";
+        return start.approved().allowsUnknown()
+                ? new StartVerdict.Safe()
+                : new StartVerdict.Unknown(
+                        "I cannot tell " + missing + start.host()
+                                + ". If a newer minor version starts there, the old one no longer starts afterwards.",
+                        "Check the installed version. A new plan for this start lets you approve it.");
+    }
+
+    private boolean staysStopped(Address host) {
+        return start.pending().stopped().contains(host)
+                || (!start.pending().started().contains(host)
+                        && seen.unit(host).filter(UnitFacts::stopped).isPresent());
+    }
+
+    /// A member holds the upgrade open while it runs the old version, and while it is seen not to run at all. A host
+    /// that cannot be reached proves neither.
+    private boolean keepsClusterAt(Version old, Address host) {
+        var pending = start.pending();
+        var willRun = installedVersion(host).filter(old::sameMinor).isPresent();
+        if (pending.started().contains(host)) {
+            return willRun;
+        }
+        return pending.stopped().contains(host)
+                || runningVersion(host)
+                        .map(old::sameMinor)
+                        .orElseGet(() -> willRun
+                                || seen.unit(host).filter(UnitFacts::stopped).isPresent());
+    }
+
+    /// Returns the hosts of the other members. A learner counts where a quorum lists it, or while it answers.
+    private Stream<Address> otherMemberHosts() {
+        var voters = seen.voterHosts();
+        var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : List.<Member>of();
+        return seen.endpoints().stream()
+                .filter(view -> view instanceof EndpointView.Answered
+                        || voters.contains(view.endpoint().address())
+                        || members.stream()
+                                .anyMatch(member -> member.isAt(view.endpoint().address())))
+                .map(view -> view.endpoint().address())
+                .filter(host -> !host.equals(start.host())
+                        && start.kind() != StartRequest.Kind.ALONE
+                        && !start.givenUp().contains(host));
+    }
+
+    private Optional<Version> runningVersion(Address host) {
+        return seen.answered().stream()
+                .filter(view -> view.endpoint().address().equals(host))
+                .map(view -> view.status().version())
+                .findFirst();
+    }
+
+    private Optional<Version> installedVersion(Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::etcdVersion);
+    }
+
+    /// A cluster begins at 3.0 and stays there for its first seconds, whatever its members run.
+    private Optional<Version> storedVersion(Address host) {
+        return storedDatabase(host).flatMap(DatabaseEnd::clusterVersion).filter(version -> version.isAtLeast(3, 1, 0));
+    }
+
+    private StartVerdict refuseVersion(Version agreed, Version installed) {
+        return StartGate.refuseSettings(
+                "etcd " + installed + " is installed on " + start.host() + ", and does not start in a cluster of "
+                        + VersionStep.line(agreed) + ".",
+                "Install etcd " + VersionStep.line(agreed) + " on " + start.host() + ".");
+    }
+
+    private Optional<DatabaseEnd> storedDatabase(Address host) {
+        return seen.data(host).flatMap(DataDirectory::database);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.quorate.core.detect.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostLookups;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.BlockingFindings;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.Ward;
+import dev.quorate.core.plan.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ClientUrlDetectorTest {
+    private final Ward ward = new Ward();
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://localhost:2379, its own host",
+        "http://0.0.0.0:2379, its own host",
+        "http://10.0.1.3:2379, another member",
+        "http://10.0.9.2:2379, not have that address",
+        "https://10.0.1.2:2379, speaks http",
+        "http://10.0.1.2:2380, its peer URL",
+        "http://10.0.1.2:2397, nothing listens",
+        "http://gone.test:2379, cannot resolve",
+        "'', no client URL"
+    })
+    void a_url_that_clients_cannot_use_is_not_healthy_and_blocks_no_repair(String urls, String why) {
+        advertise("http://10.0.1.N:2379", 1, 3);
+        advertise(urls, 2);
+
+        assertThat(ward.findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.evidence().getFirst().text()).contains(why);
+            assertThat(Ward.lines(finding)).endsWith("restart member 10.0.1.2");
+        });
+        assertThat(isHealthy()).isFalse();
+        assertThat(BlockingFindings.findForRestart(Scene.address(2), ward.seen()))
+                .isEmpty();
+        assertThat(BlockingFindings.findOnHost(Scene.address(2), ward.seen())).isEmpty();
+        assertThat(new Target("10.0.1.3").in(ward.scene.clear(), Map.of())).isInstanceOf(Target.One.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://etcdN.test:2379",
+        "https://balancer.test:443",
+        "http://10.0.1.100:2379",
+        "http://192.168.0.N:2379",
+        "http://203.0.113.N:2379",
+        "http://127.0.0.1:2379 http://10.0.1.N:2379"
+    })
+    void names_balancers_other_networks_and_nat_are_healthy(String urls) {
+        advertise(urls, 1, 2, 3);
+
+        assertThat(isHealthy()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, true", "0.0.0.0, false"})
+    void loopback_is_right_where_etcd_is_reached_only_through_tunnels(String listening, boolean healthy) {
+        advertise("http://127.0.0.1:2379", 1, 2, 3);
+        List.of(1, 2, 3)
+                .forEach(number -> ward.scene.host(
+                        number,
+                        host -> host.environment.put("ETCD_LISTEN_CLIENT_URLS", "http://" + listening + ":2379")));
+
+        assertThat(isHealthy()).isEqualTo(healthy);
+    }
+
+    @Test
+    void a_lone_member_and_one_that_has_not_started_are_not_judged() {
+        assertThat(new ClientUrlDetector()
+                        .in(Scene.of(1)
+                                .member(1, member(1, "http://localhost:2379"))
+                                .state()))
+                .isEmpty();
+        assertThat(new ClientUrlDetector().in(Scene.of(3).unstarted(4).state())).isEmpty();
+    }
+
+    @Test
+    void a_copied_url_does_not_make_a_silent_member_a_leftover() {
+        var scene = Scene.of(3)
+                .member(2, member(2, "http://10.0.1.3:2379"))
+                .silent(3)
+                .withoutHost(3);
+
+        assertThat(new LeftoverMemberDetector().in(scene.state())).isEmpty();
+    }
+
+    private boolean isHealthy() {
+        return Findings.areHealthy(ward.seen(), Findings.detect(ward.seen()));
+    }
+
+    private void advertise(String urls, int... numbers) {
+        for (var number : numbers) {
+            ward.scene.member(number, member(number, urls));
+            ward.examined(
+                    number,
+                    _ -> new HostExam(
+                                    List.of(),
+                                    Map.of(),
+                                    List.of(),
+                                    List.of(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    List.of("10.0.1." + number, "192.168.0." + number),
+                                    List.of(new HostExam.Listener(2379, 1001, "etcd")))
+                            .with(new HostLookups(List.of(), Optional.empty(), List.of("gone.test"))));
+        }
+    }
+
+    private static Member member(int number, String urls) {
+        var parsed = Stream.of(urls.replace("N", Integer.toString(number)).split(" ", -1))
+                .flatMap(url -> Url.parse(url).stream())
+                .toList();
+        return new Member(Scene.id(number), "node" + number, List.of(Scene.peer(number)), parsed, false);
+    }
+}

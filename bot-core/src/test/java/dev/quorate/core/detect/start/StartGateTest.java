@@ -1,0 +1,280 @@
+package dev.quorate.core.detect.start;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// The gate's three questions, each for a start of 10.0.1.1.
+class StartGateTest {
+    private static final String STATIC_LIST = "node1=http://10.0.1.1:2380,node2=http://10.0.1.2:2380";
+    private static final Version OLD = new Version(3, 5, 36);
+    private static final Version NEW = new Version(3, 6, 17);
+
+    private static Consumer<SceneHost> stoppedAt(long revision) {
+        return host -> {
+            host.activeState = "inactive";
+            host.subState = "dead";
+            host.mainPid = 0;
+            host.holds(revision, revision + 10, Shared.YES);
+        };
+    }
+
+    /// etcd runs without a quorum, on a log that it has just bootstrapped.
+    private static void runsEmpty(SceneHost host) {
+        host.database = Optional.of(new DatabaseEnd(1, 3));
+    }
+
+    private static void restartsWithoutData(SceneHost host) {
+        host.crashLoops();
+        host.wiped();
+        host.environment.put("ETCD_INITIAL_CLUSTER", STATIC_LIST);
+    }
+
+    private static void isOff(SceneHost host) {
+        host.isUnreached(HostView.Obstacle.TIMEOUT, "no answer", "Bring it up.");
+    }
+
+    private static Scene withoutQuorum(Consumer<SceneHost> second, Consumer<SceneHost> third) {
+        return Scene.of(3)
+                .silent(1)
+                .silent(2)
+                .silent(3)
+                .host(1, stoppedAt(41))
+                .host(2, second)
+                .host(3, third);
+    }
+
+    private static Scene besideQuorum() {
+        return Scene.of(3).leads(2).silent(1).host(1, stoppedAt(41));
+    }
+
+    private static Scene lastOnTheOldVersion() {
+        return besideQuorum()
+                .version(2, NEW.toString())
+                .version(3, NEW.toString())
+                .host(1, host -> {
+                    host.installed = Optional.of(NEW);
+                    host.database = host.database.map(stored -> stored.withClusterVersion(Version.parse("3.5.0")));
+                });
+    }
+
+    private static Scene withSmallQuota() {
+        return besideQuorum().host(1, host -> {
+            host.database = host.database.map(stored -> stored.withSize(20 << 20));
+            host.environment.put("ETCD_QUOTA_BACKEND_BYTES", "10000000");
+        });
+    }
+
+    private static StartVerdict verdict(Scene scene) {
+        return verdict(scene.state());
+    }
+
+    private static StartVerdict verdict(ClusterState seen) {
+        return StartGate.judge(StartRequest.toRejoin(Scene.address(1), seen), seen);
+    }
+
+    private static String refusal(Scene scene) {
+        var verdict = verdict(scene);
+        assertThat(verdict).isInstanceOf(StartVerdict.Unsafe.class);
+        var unsafe = (StartVerdict.Unsafe) verdict;
+        return unsafe.why() + " " + unsafe.instead();
+    }
+
+    @Test
+    void a_stale_member_does_not_start_beside_an_empty_one() {
+        assertThat(refusal(withoutQuorum(StartGateTest::runsEmpty, stoppedAt(91))))
+                .endsWith("Ask `recover cluster from 10.0.1.3`.");
+    }
+
+    @Test
+    void the_endpoints_of_former_members_do_not_raise_the_majority() {
+        var voters = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> new StoredMembers.One(
+                        Scene.id(number), false, Scene.peer(number).toString()))
+                .toList();
+        var scene = Scene.of(5);
+        IntStream.rangeClosed(1, 5).forEach(number -> scene.silent(number).host(number, stoppedAt(41)));
+        var seen = scene.host(2, StartGateTest::restartsWithoutData)
+                .host(
+                        3,
+                        stoppedAt(91)
+                                .andThen(host ->
+                                        host.database = host.database.map(stored -> stored.withMembers(voters))))
+                .state();
+
+        assertThat(StartGate.judge(StartRequest.toRejoin(Scene.address(1), Scene.CLUSTER, 5), seen))
+                .isInstanceOf(StartVerdict.Unsafe.class);
+    }
+
+    @Test
+    void a_member_that_systemd_restarts_on_an_empty_disk_counts_as_a_vote() {
+        assertThat(refusal(withoutQuorum(StartGateTest::restartsWithoutData, stoppedAt(91))))
+                .contains("10.0.1.2 has no data", "`recover cluster from 10.0.1.3`");
+    }
+
+    @Test
+    void an_empty_voter_and_a_host_out_of_sight_may_have_been_the_majority() {
+        assertThat(refusal(withoutQuorum(StartGateTest::restartsWithoutData, StartGateTest::isOff)))
+                .startsWith("10.0.1.2 would vote with empty data, and 10.0.1.3 may hold the newest.");
+    }
+
+    @Test
+    void a_masked_unit_whose_data_cannot_be_seen_is_out_of_sight() {
+        var masked = withoutQuorum(StartGateTest::restartsWithoutData, host -> {
+            host.fenced();
+            host.dataKnown = false;
+        });
+        assertThat(refusal(masked)).contains("10.0.1.3 may hold the newest");
+    }
+
+    @Test
+    void a_stale_member_starts_while_no_voter_has_lost_data() {
+        assertThat(verdict(withoutQuorum(stoppedAt(91), stoppedAt(91)))).isEqualTo(new StartVerdict.Safe());
+        assertThat(verdict(withoutQuorum(host -> host.database = Optional.of(new DatabaseEnd(91, 101)), stoppedAt(91))))
+                .isEqualTo(new StartVerdict.Safe());
+        assertThat(verdict(besideQuorum())).isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void a_missing_fact_is_unknown() {
+        assertThat(verdict(besideQuorum().host(1, host -> host.end = Optional.empty())))
+                .isInstanceOf(StartVerdict.Unknown.class);
+        assertThat(verdict(besideQuorum().host(1, StartGateTest::isOff))).isInstanceOf(StartVerdict.Unknown.class);
+        assertThat(verdict(besideQuorum().host(1, SceneHost::fenced))).isInstanceOf(StartVerdict.Unknown.class);
+        assertThat(verdict(withoutQuorum(_ -> {}, stoppedAt(41)))).isInstanceOf(StartVerdict.Unknown.class);
+    }
+
+    @Test
+    void a_quota_below_the_database_would_stop_all_writes() {
+        assertThat(refusal(withSmallQuota()))
+                .contains("the database has 20 MiB", "raise quota-backend-bytes to at least 41943040");
+    }
+
+    @Test
+    void a_full_member_starts_while_the_alarm_is_raised_anyway() {
+        assertThat(verdict(withSmallQuota().alarm(Scene.id(2), Alarm.Kind.NOSPACE)))
+                .isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void without_a_quorum_the_furthest_copy_tells_whether_the_alarm_is_still_raised() {
+        Consumer<SceneHost> isFull = host -> host.database = host.database.map(
+                stored -> stored.withSize(3L << 30).alarmed(List.of(new Alarm(Scene.id(1), Alarm.Kind.NOSPACE))));
+
+        assertThat(refusal(withoutQuorum(stoppedAt(91), stoppedAt(91)).host(1, isFull)))
+                .contains("would stop all writes");
+        assertThat(verdict(withoutQuorum(stoppedAt(91).andThen(isFull), stoppedAt(41))
+                        .host(1, isFull)))
+                .isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void a_forgotten_force_new_cluster_is_refused() {
+        assertThat(refusal(besideQuorum().host(1, host -> host.environment.put("ETCD_FORCE_NEW_CLUSTER", "true"))))
+                .contains("would throw every other member out");
+    }
+
+    @Test
+    void a_flag_that_the_installed_etcd_has_dropped_is_refused() {
+        var scene =
+                lastOnTheOldVersion().host(1, host -> host.arguments = List.of("/usr/bin/etcd", "--enable-v2=true"));
+        assertThat(refusal(scene)).contains("no longer has the flag --enable-v2");
+    }
+
+    @Test
+    void the_start_of_the_last_old_member_ends_the_upgrade() {
+        assertThat(verdict(lastOnTheOldVersion()))
+                .isEqualTo(new StartVerdict.Final(Scene.address(1), new Version(3, 5, 0), NEW));
+    }
+
+    @Test
+    void an_upgrade_stays_open_while_another_member_runs_the_old_version_or_is_stopped() {
+        assertThat(verdict(lastOnTheOldVersion().version(3, OLD.toString()))).isEqualTo(new StartVerdict.Safe());
+        assertThat(verdict(lastOnTheOldVersion().host(1, host -> host.installed = Optional.of(OLD))))
+                .isEqualTo(new StartVerdict.Safe());
+        var stopped = lastOnTheOldVersion()
+                .silent(3)
+                .host(3, stoppedAt(41))
+                .host(3, host -> host.installed = Optional.of(NEW));
+        assertThat(verdict(stopped)).isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void a_version_that_cannot_be_seen_may_end_the_upgrade() {
+        assertThat(verdict(lastOnTheOldVersion().silent(3).host(3, StartGateTest::isOff)))
+                .isInstanceOf(StartVerdict.Final.class);
+        assertThat(verdict(lastOnTheOldVersion().host(1, host -> host.installed = Optional.empty())))
+                .isInstanceOf(StartVerdict.Final.class);
+    }
+
+    @Test
+    void an_etcd_that_is_older_than_its_data_does_not_start() {
+        assertThat(refusal(lastOnTheOldVersion().host(1, host -> host.installed = Version.parse("3.4.23"))))
+                .endsWith("Install etcd 3.5 on 10.0.1.1.");
+    }
+
+    @Test
+    void a_host_out_of_sight_may_run_an_empty_member() {
+        var hidden =
+                withoutQuorum(stoppedAt(91), StartGateTest::isOff).silent(3, EndpointView.Silence.TIMEOUT, "no answer");
+        assertThat(refusal(hidden)).contains("first. Ask `start member 10.0.1.2`");
+        assertThat(verdict(hidden.host(2, stoppedAt(41)))).isEqualTo(new StartVerdict.Safe());
+        assertThat(verdict(hidden.state().with(Optional.of(new Sighting(Scene.CLUSTER, 91, 101, Scene.AT)))))
+                .isInstanceOf(StartVerdict.Unsafe.class);
+    }
+
+    @Test
+    void a_quota_that_a_script_may_set_is_taken_from_the_other_members() {
+        var large =
+                besideQuorum().host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
+        assertThat(refusal(large)).contains("the quota in its settings is only 2.0 GiB");
+        large.host(1, host -> host.arguments = List.of("/opt/run-etcd"));
+        assertThat(refusal(large))
+                .contains(
+                        "I cannot read the quota",
+                        "Another member has only 2.0 GiB",
+                        "take it out of any wrapper script");
+        assertThat(verdict(large.host(2, quota("8000000000")).host(3, quota("8000000000"))))
+                .isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void an_unknown_quota_bars_only_a_database_beyond_the_default_and_only_until_the_unit_shows_it() {
+        var scene = besideQuorum();
+        List.of(1, 2, 3).forEach(number -> scene.host(number, host -> host.arguments = List.of("/opt/run-etcd")));
+        assertThat(verdict(scene)).isEqualTo(new StartVerdict.Safe());
+        scene.host(1, host -> host.database = host.database.map(stored -> stored.withSize(3L << 30)));
+        assertThat(refusal(scene)).contains("etcd's default is only 2.0 GiB");
+        assertThat(refusal(scene.host(1, quota("8G")))).contains("plain number");
+        assertThat(verdict(scene.host(1, quota("8000000000")))).isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
+    void a_quota_below_that_of_the_others_needs_room_for_a_request() {
+        var tight = quota(String.valueOf(21 << 20));
+        var scene = withSmallQuota().host(1, tight);
+        assertThat(refusal(scene)).contains("is only 21 MiB");
+        assertThat(verdict(scene.host(2, tight).host(3, tight))).isEqualTo(new StartVerdict.Safe());
+    }
+
+    private static Consumer<SceneHost> quota(String value) {
+        return host -> host.environment.put("ETCD_QUOTA_BACKEND_BYTES", value);
+    }
+}
