@@ -823,7 +823,7 @@
     <profile>
       <!--
         Mutation testing of one package of bot-core at a time, `mvn -Ppit -pl bot-core test-compile` with
-        -Dpit.package=approval (run, command, cluster), or of what -Dpit.classes=dev.quorate.core.engine.ApproverCheck names: code is
+        -Dpit.package=approval (run, command, cluster), or of what -Dpit.classes=dev.quorate.core.runner.ApproverVerifier names: code is
         broken in small ways, and a test has to notice. Only the tests of bot-core are asked, or those that
         -Dpit.specs='dev.quorate.core.cluster.*' names.
       -->

@@ -111,7 +111,7 @@ public abstract class EtcdContract {
         settled();
         killMember(1);
         killMember(2);
-        var view = etcd().look(endpoints().getFirst(), SHORT);
+        var view = etcd().observe(endpoints().getFirst(), SHORT);
         assertThat(view).isInstanceOf(EndpointView.Answered.class);
         assertThat(((EndpointView.Answered) view).reading()).isInstanceOf(EndpointView.NotCurrent.class);
         assertEndedInTime(view);
@@ -122,7 +122,7 @@ public abstract class EtcdContract {
         var members = current(settled().getFirst()).members();
         killMember(1);
         killMember(2);
-        assertThat(etcd().look(endpoints().getFirst(), SHORT))
+        assertThat(etcd().observe(endpoints().getFirst(), SHORT))
                 .isInstanceOfSatisfying(
                         EndpointView.Answered.class,
                         answered -> assertThat(answered.reading())
@@ -270,14 +270,14 @@ public abstract class EtcdContract {
     }
 
     private Optional<EndpointView.Answered> currentAt(int index) {
-        return etcd().look(endpoints().get(index), SHORT) instanceof EndpointView.Answered answered
+        return etcd().observe(endpoints().get(index), SHORT) instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current
                 ? Optional.of(answered)
                 : Optional.empty();
     }
 
     private EndpointView.Silent silent(int index, Duration within) {
-        var view = etcd().look(endpoints().get(index), within);
+        var view = etcd().observe(endpoints().get(index), within);
         assertThat(view).isInstanceOf(EndpointView.Silent.class);
         return (EndpointView.Silent) view;
     }

@@ -77,7 +77,7 @@ public abstract class HostContract {
 
     @Test
     void a_running_member_is_found_with_its_unit_and_its_data() {
-        var view = hosts().look(host(), Optional.empty(), Await.DEADLINE);
+        var view = hosts().observe(host(), Optional.empty(), Await.DEADLINE);
         var facts = view.seen().orElseThrow();
         var unit = view.unit().orElseThrow();
         assertThat(view.evidence().source()).isEqualTo("ssh " + host());
@@ -106,7 +106,7 @@ public abstract class HostContract {
     @Test
     void a_look_with_a_focus_sees_the_same_as_one_without() {
         var without =
-                hosts().look(host(), Optional.empty(), Await.DEADLINE).seen().orElseThrow();
+                hosts().observe(host(), Optional.empty(), Await.DEADLINE).seen().orElseThrow();
         var with = look().seen().orElseThrow();
         assertThat(with.owner()).isEqualTo(without.owner());
         assertThat(with.data()).isEqualTo(without.data());
@@ -341,7 +341,7 @@ public abstract class HostContract {
     void a_host_that_is_not_there_is_unreached_in_time_and_says_what_to_do() {
         var deadline = Duration.ofSeconds(2);
         var view = assertTimeoutPreemptively(
-                Await.DEADLINE, () -> hosts().look(unreachable(), Optional.empty(), deadline));
+                Await.DEADLINE, () -> hosts().observe(unreachable(), Optional.empty(), deadline));
         assertThat(view).isInstanceOfSatisfying(HostView.Unreached.class, unreached -> {
             assertThat(unreached.obstacle()).isIn(HostView.Obstacle.UNREACHABLE, HostView.Obstacle.TIMEOUT);
             assertThat(unreached.why()).isNotEmpty();
@@ -352,7 +352,7 @@ public abstract class HostContract {
     }
 
     protected final HostView look() {
-        return hosts().look(host(), Optional.of(focus()), Await.DEADLINE);
+        return hosts().observe(host(), Optional.of(focus()), Await.DEADLINE);
     }
 
     private HostFocus focus() {

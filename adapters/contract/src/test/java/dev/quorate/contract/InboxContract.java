@@ -30,61 +30,61 @@ public abstract class InboxContract {
     void a_delivery_is_new_once_also_after_it_is_done_and_reopening() {
         var inbox = inbox();
         var said = delivery("Ev1");
-        assertThat(inbox.keep(said, START)).isTrue();
-        assertThat(inbox.keep(said, START)).isFalse();
-        inbox.begin(said);
-        assertThat(inbox.keep(said, START)).isFalse();
-        inbox.done(said);
-        assertThat(reopened(inbox).keep(said, START.plusSeconds(1))).isFalse();
+        assertThat(inbox.add(said, START)).isTrue();
+        assertThat(inbox.add(said, START)).isFalse();
+        inbox.claim(said);
+        assertThat(inbox.add(said, START)).isFalse();
+        inbox.markDone(said);
+        assertThat(reopened(inbox).add(said, START.plusSeconds(1))).isFalse();
     }
 
     @Test
     void what_is_not_done_is_left_oldest_first_and_says_whether_it_was_begun() {
         var inbox = inbox();
-        inbox.keep(delivery("Ev3"), START.plusSeconds(9));
-        inbox.keep(delivery("Ev1"), START);
-        inbox.keep(delivery("Ev2"), START);
-        inbox.begin(delivery("Ev1"));
-        inbox.begin(delivery("Ev2"));
-        inbox.done(delivery("Ev2"));
-        assertThat(reopened(inbox).left(START.plusSeconds(9)))
+        inbox.add(delivery("Ev3"), START.plusSeconds(9));
+        inbox.add(delivery("Ev1"), START);
+        inbox.add(delivery("Ev2"), START);
+        inbox.claim(delivery("Ev1"));
+        inbox.claim(delivery("Ev2"));
+        inbox.markDone(delivery("Ev2"));
+        assertThat(reopened(inbox).unfinished(START.plusSeconds(9)))
                 .containsExactly(new Left(delivery("Ev3"), false), new Left(delivery("Ev1"), true));
     }
 
     @Test
     void a_delivery_is_begun_once_and_only_if_it_was_kept() {
         var inbox = inbox();
-        assertThat(inbox.begin(delivery("Ev1"))).isFalse();
-        inbox.keep(delivery("Ev1"), START);
-        assertThat(inbox.begin(delivery("Ev1"))).isTrue();
-        assertThat(inbox.begin(delivery("Ev1"))).isFalse();
-        inbox.done(delivery("Ev1"));
-        assertThat(reopened(inbox).begin(delivery("Ev1"))).isFalse();
+        assertThat(inbox.claim(delivery("Ev1"))).isFalse();
+        inbox.add(delivery("Ev1"), START);
+        assertThat(inbox.claim(delivery("Ev1"))).isTrue();
+        assertThat(inbox.claim(delivery("Ev1"))).isFalse();
+        inbox.markDone(delivery("Ev1"));
+        assertThat(reopened(inbox).claim(delivery("Ev1"))).isFalse();
     }
 
     @Test
     void what_was_kept_and_not_begun_is_told_of_oldest_first() {
         var inbox = inbox();
-        inbox.keep(delivery("Ev3"), START.plusSeconds(9));
-        inbox.keep(delivery("Ev1"), START);
-        inbox.keep(delivery("Ev2"), START);
-        inbox.begin(delivery("Ev1"));
+        inbox.add(delivery("Ev3"), START.plusSeconds(9));
+        inbox.add(delivery("Ev1"), START);
+        inbox.add(delivery("Ev2"), START);
+        inbox.claim(delivery("Ev1"));
         assertThat(inbox.kept()).containsExactly(delivery("Ev3"), delivery("Ev2"));
-        inbox.begin(delivery("Ev3"));
-        inbox.done(delivery("Ev3"));
+        inbox.claim(delivery("Ev3"));
+        inbox.markDone(delivery("Ev3"));
         assertThat(reopened(inbox).kept()).containsExactly(delivery("Ev2"));
     }
 
     @Test
     void of_many_who_would_begin_the_same_delivery_at_once_one_does() throws Exception {
         var inbox = inbox();
-        inbox.keep(delivery("Ev1"), START);
+        inbox.add(delivery("Ev1"), START);
         var begun = new AtomicInteger();
         var threads = new Thread[16];
         Arrays.setAll(
                 threads,
                 _ -> Thread.startVirtualThread(() -> {
-                    if (inbox.begin(delivery("Ev1"))) {
+                    if (inbox.claim(delivery("Ev1"))) {
                         begun.incrementAndGet();
                     }
                 }));
@@ -106,8 +106,8 @@ public abstract class InboxContract {
                         manner,
                         Optional.of("Ev-" + manner)))
                 .toList();
-        deliveries.forEach(said -> inbox.keep(said, START));
-        assertThat(reopened(inbox).left(START))
+        deliveries.forEach(said -> inbox.add(said, START));
+        assertThat(reopened(inbox).unfinished(START))
                 .isEqualTo(
                         deliveries.stream().map(said -> new Left(said, false)).toList());
     }
@@ -121,21 +121,21 @@ public abstract class InboxContract {
                 "status",
                 Manner.ADDRESSED,
                 Optional.of("Ev1"));
-        assertThat(inbox.keep(delivery("Ev1"), START)).isTrue();
-        assertThat(inbox.keep(there, START)).isTrue();
-        inbox.done(there);
-        assertThat(inbox.left(START)).extracting(Left::incoming).containsExactly(delivery("Ev1"));
+        assertThat(inbox.add(delivery("Ev1"), START)).isTrue();
+        assertThat(inbox.add(there, START)).isTrue();
+        inbox.markDone(there);
+        assertThat(inbox.unfinished(START)).extracting(Left::incoming).containsExactly(delivery("Ev1"));
     }
 
     @Test
     void after_seven_days_a_delivery_is_forgotten_and_not_a_moment_before() {
         var inbox = inbox();
-        inbox.keep(delivery("Ev1"), START);
+        inbox.add(delivery("Ev1"), START);
         var end = START.plus(Duration.ofDays(7));
-        assertThat(inbox.keep(delivery("Ev1"), end)).isFalse();
-        assertThat(inbox.left(end)).hasSize(1);
-        assertThat(inbox.left(end.plusMillis(1))).isEmpty();
-        assertThat(inbox.keep(delivery("Ev1"), end.plusMillis(1))).isTrue();
+        assertThat(inbox.add(delivery("Ev1"), end)).isFalse();
+        assertThat(inbox.unfinished(end)).hasSize(1);
+        assertThat(inbox.unfinished(end.plusMillis(1))).isEmpty();
+        assertThat(inbox.add(delivery("Ev1"), end.plusMillis(1))).isTrue();
     }
 
     @Test
@@ -146,7 +146,7 @@ public abstract class InboxContract {
         Arrays.setAll(
                 threads,
                 _ -> Thread.startVirtualThread(() -> {
-                    if (inbox.keep(delivery("Ev1"), START)) {
+                    if (inbox.add(delivery("Ev1"), START)) {
                         first.incrementAndGet();
                     }
                 }));
@@ -154,7 +154,7 @@ public abstract class InboxContract {
             thread.join();
         }
         assertThat(first).hasValue(1);
-        assertThat(inbox.left(START)).isEqualTo(List.of(new Left(delivery("Ev1"), false)));
+        assertThat(inbox.unfinished(START)).isEqualTo(List.of(new Left(delivery("Ev1"), false)));
     }
 
     private static Incoming delivery(String id) {

@@ -46,8 +46,8 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
-        return read(endpoint, deadline, port -> port.look(endpoint, deadline));
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return read(endpoint, deadline, port -> port.observe(endpoint, deadline));
     }
 
     private EndpointView read(Url endpoint, Duration deadline, Function<EtcdPort, EndpointView> first) {
@@ -81,7 +81,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         var handshakeFailed = view instanceof EndpointView.Silent silent && silent.kind() == Silence.TLS;
         return detectGeneration(endpoint, Waits.left(time).dividedBy(2))
                 .filter(now -> now != before || handshakeFailed)
-                .map(now -> port(now).look(endpoint, Waits.left(time)))
+                .map(now -> port(now).observe(endpoint, Waits.left(time)))
                 .orElse(view);
     }
 
@@ -92,7 +92,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         }
         var time = Waits.deadline(deadline);
         var view = today.glance(endpoint, deadline);
-        return isInDoubt(view, Generation.V3) ? look(endpoint, Waits.left(time)) : unlessTunnelFails(endpoint, view);
+        return isInDoubt(view, Generation.V3) ? observe(endpoint, Waits.left(time)) : unlessTunnelFails(endpoint, view);
     }
 
     @Override

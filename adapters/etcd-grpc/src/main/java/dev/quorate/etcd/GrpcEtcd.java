@@ -50,7 +50,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         return calling.look(
                 endpoint, deadline, () -> look.at(endpoint, deadline), e -> SilenceCause.of(e, endpoint, deadline));
     }

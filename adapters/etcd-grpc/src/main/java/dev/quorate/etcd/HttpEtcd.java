@@ -50,7 +50,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         CallThreads.StatusReader reader = () -> {
             try (var line = line(endpoint, deadline)) {
                 return new HttpLook(line, clock, deadline).seen();
@@ -101,7 +101,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView glance(Url endpoint, Duration deadline) {
-        return look(endpoint, deadline);
+        return observe(endpoint, deadline);
     }
 
     @Override

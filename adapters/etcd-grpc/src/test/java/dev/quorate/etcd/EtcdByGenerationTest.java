@@ -88,7 +88,7 @@ final class EtcdByGenerationTest {
     void a_member_that_has_no_word_for_its_statistics_at_the_moment_is_asked_again() throws IOException {
         try (var old = OldVersionProxy.of(member, OLD)) {
             old.losesItsStatistics(3);
-            assertThat(etcd.look(old.url(), Await.DEADLINE))
+            assertThat(etcd.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
@@ -100,7 +100,7 @@ final class EtcdByGenerationTest {
     void a_member_that_never_has_one_is_not_known() throws IOException {
         try (var old = OldVersionProxy.of(member, OLD)) {
             old.losesItsStatistics(Integer.MAX_VALUE);
-            assertThat(etcd.look(old.url(), Await.DEADLINE))
+            assertThat(etcd.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).contains("does not say which member it is"));
@@ -132,7 +132,7 @@ final class EtcdByGenerationTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             eventuallyCurrent(old.url());
             old.says(OldVersionProxy.of("3.4.23", "3.4.0"));
-            assertThat(etcd.look(old.url(), Await.DEADLINE))
+            assertThat(etcd.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).contains("does not speak etcd's version 3 API"));
@@ -144,7 +144,7 @@ final class EtcdByGenerationTest {
         try (var old = OldVersionProxy.of(member, OLD)) {
             eventuallyCurrent(old.url());
             old.freezes();
-            assertThat(etcd.look(old.url(), SHORT)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
+            assertThat(etcd.observe(old.url(), SHORT)).isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                 assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT);
                 assertThat(silent.why()).isEqualTo("no answer within 1000 ms");
             });
@@ -157,7 +157,7 @@ final class EtcdByGenerationTest {
             assertThat(eventuallyCurrent(oldest.url()).status().version()).isEqualTo(new Version(2, 0, 13));
         }
         try (var stranger = OldVersionProxy.of(member, "hello")) {
-            assertThat(etcd.look(stranger.url(), Await.DEADLINE))
+            assertThat(etcd.observe(stranger.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.kind()).isEqualTo(Silence.OTHER));
@@ -169,7 +169,7 @@ final class EtcdByGenerationTest {
         var proxy = cluster.proxy();
         Listening.await(proxy);
         try (var http = new HttpEtcd(access(Optional.empty()), clock)) {
-            assertThat(http.look(proxy, Await.DEADLINE))
+            assertThat(http.observe(proxy, Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why()).startsWith("a proxy answers there"));
@@ -186,13 +186,13 @@ final class EtcdByGenerationTest {
                 var trusting = open(tls(ours.ca(), ours));
                 var strange = open(tls(theirs.ca(), ours));
                 var stranger = open(tls(ours.ca(), theirs))) {
-            assertThat(trusting.look(old.url(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
-            assertThat(strange.look(old.url(), Await.DEADLINE))
+            assertThat(trusting.observe(old.url(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(strange.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.why())
                                     .isEqualTo("its certificate is not signed by the configured CA"));
-            assertThat(stranger.look(old.url(), Await.DEADLINE))
+            assertThat(stranger.observe(old.url(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Silent.class,
                             silent -> assertThat(silent.kind()).isEqualTo(Silence.TLS));
@@ -202,7 +202,7 @@ final class EtcdByGenerationTest {
     @Test
     void nobody_at_all_is_silence_as_ever() {
         var nowhere = new Url("http", "127.0.0.1", RealCluster.freePort());
-        assertThat(etcd.look(nowhere, Await.DEADLINE))
+        assertThat(etcd.observe(nowhere, Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.why()).isEqualTo("connection refused"));
@@ -218,12 +218,12 @@ final class EtcdByGenerationTest {
         try {
             return Await.value(
                     endpoint + " reads",
-                    () -> etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
+                    () -> etcd.observe(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
                                     && answered.reading() instanceof EndpointView.Current
                             ? Optional.of(answered)
                             : Optional.empty());
         } catch (AssertionError e) {
-            throw new AssertionError("still " + etcd.look(endpoint, SHORT), e);
+            throw new AssertionError("still " + etcd.observe(endpoint, SHORT), e);
         }
     }
 

@@ -167,7 +167,7 @@ final class FaultyCluster implements AutoCloseable {
                 new ClusterName("sample"),
                 clock.now(),
                 endpoints.stream()
-                        .map(endpoint -> etcd.look(endpoint, ONE_POLL))
+                        .map(endpoint -> etcd.observe(endpoint, ONE_POLL))
                         .toList(),
                 List.of(),
                 List.of());

@@ -151,7 +151,7 @@ final class FaultyNetworkTest {
     }
 
     private EndpointView look(Duration deadline) {
-        return etcd.look(way(), deadline);
+        return etcd.observe(way(), deadline);
     }
 
     private Outcome moveTo(MemberId target, Duration deadline) {
@@ -188,6 +188,6 @@ final class FaultyNetworkTest {
     }
 
     private EndpointView.Status status(Url endpoint) {
-        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE)).status();
+        return ((EndpointView.Answered) etcd.observe(endpoint, Await.DEADLINE)).status();
     }
 }

@@ -41,7 +41,7 @@ final class FoundersTest {
     private static Answered whole(GrpcEtcd etcd, RealCluster cluster) {
         return (Answered) Await.value(
                 "every member has a name",
-                () -> Optional.of(etcd.look(cluster.endpoints().getFirst(), Await.DEADLINE))
+                () -> Optional.of(etcd.observe(cluster.endpoints().getFirst(), Await.DEADLINE))
                         .filter(FoundersTest::isWhole));
     }
 

@@ -58,7 +58,7 @@ final class HttpEtcdTest extends EtcdV2Contract {
             var url = newPeerUrl();
             assertThat(etcd.call(new EtcdCall.Add(url, false), endpoint, Await.DEADLINE))
                     .isInstanceOf(Outcome.Done.class);
-            assertThat(etcd.look(endpoint, SHORT))
+            assertThat(etcd.observe(endpoint, SHORT))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading())
@@ -99,7 +99,7 @@ final class HttpEtcdTest extends EtcdV2Contract {
     private EndpointView.Current eventuallyReading(Url endpoint) {
         return Await.value(
                 endpoint + " reads",
-                () -> etcd.look(endpoint, SHORT) instanceof EndpointView.Answered answered
+                () -> etcd.observe(endpoint, SHORT) instanceof EndpointView.Answered answered
                                 && answered.reading() instanceof EndpointView.Current current
                         ? Optional.of(current)
                         : Optional.empty());

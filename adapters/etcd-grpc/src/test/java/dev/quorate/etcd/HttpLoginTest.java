@@ -72,7 +72,7 @@ final class HttpLoginTest {
         for (var login :
                 List.of(Optional.<EtcdAccess.Login>empty(), Optional.of(new EtcdAccess.Login("root", () -> "guess")))) {
             try (var etcd = as(login)) {
-                assertThat(etcd.look(endpoint, Await.DEADLINE))
+                assertThat(etcd.observe(endpoint, Await.DEADLINE))
                         .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                             assertThat(silent.kind()).isEqualTo(Silence.DENIED);
                             assertThat(silent.why()).startsWith("permission denied: ");
@@ -88,7 +88,7 @@ final class HttpLoginTest {
     }
 
     private boolean isCurrent(HttpEtcd etcd) {
-        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.observe(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
                 && answered.reading() instanceof EndpointView.Current;
     }
 

@@ -114,7 +114,7 @@ final class LoginInRepairTest {
         Users.require(first);
         var etcd = bot();
         Await.until("a second login", () -> {
-            assertThat(etcd.look(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
+            assertThat(etcd.observe(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
             return logins.get() > 1;
         });
     }
@@ -207,8 +207,8 @@ final class LoginInRepairTest {
 
         var made = logins.get();
         for (var looks = 0; looks < 5; looks++) {
-            assertThat(etcd.look(learner, Await.DEADLINE)).isInstanceOf(Answered.class);
-            assertThat(etcd.look(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
+            assertThat(etcd.observe(learner, Await.DEADLINE)).isInstanceOf(Answered.class);
+            assertThat(etcd.observe(first, Await.DEADLINE)).matches(LoginInRepairTest::isCurrent);
         }
         assertThat(logins).as("logins after more looks").hasValue(made);
 
@@ -265,9 +265,9 @@ final class LoginInRepairTest {
         try {
             return (Answered) Await.value(
                     "the wanted view of " + endpoint,
-                    () -> Optional.of(etcd.look(endpoint, ONE_POLL)).filter(wanted));
+                    () -> Optional.of(etcd.observe(endpoint, ONE_POLL)).filter(wanted));
         } catch (AssertionError e) {
-            throw new AssertionError("still " + etcd.look(endpoint, ONE_POLL), e);
+            throw new AssertionError("still " + etcd.observe(endpoint, ONE_POLL), e);
         }
     }
 }

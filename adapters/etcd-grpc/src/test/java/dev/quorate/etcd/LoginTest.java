@@ -191,17 +191,17 @@ final class LoginTest {
     }
 
     private EndpointView.Silent silent(GrpcEtcd etcd) {
-        return (EndpointView.Silent) etcd.look(endpoint, Await.DEADLINE);
+        return (EndpointView.Silent) etcd.observe(endpoint, Await.DEADLINE);
     }
 
     private long index(GrpcEtcd etcd) {
-        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE))
+        return ((EndpointView.Answered) etcd.observe(endpoint, Await.DEADLINE))
                 .status()
                 .raftIndex();
     }
 
     private boolean isCurrent(GrpcEtcd etcd) {
-        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.observe(endpoint, Await.DEADLINE) instanceof EndpointView.Answered answered
                 && answered.reading() instanceof EndpointView.Current;
     }
 

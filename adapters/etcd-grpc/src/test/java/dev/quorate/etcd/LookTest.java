@@ -75,13 +75,13 @@ final class LookTest {
     void a_member_that_comes_back_is_seen_as_soon_as_it_listens() {
         var endpoint = cluster.endpoints().getFirst();
         cluster.killMember(0);
-        assertThat(etcd.look(endpoint, Await.DEADLINE))
+        assertThat(etcd.observe(endpoint, Await.DEADLINE))
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(Silence.REFUSED));
         cluster.startMember(0);
         Listening.await(endpoint);
-        assertThat(etcd.look(endpoint, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        assertThat(etcd.observe(endpoint, Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         current(endpoint);
     }
 
@@ -159,7 +159,7 @@ final class LookTest {
 
     @Test
     void a_name_that_does_not_resolve_is_silent_and_says_so() {
-        assertThat(etcd.look(new Url("http", "etcd.invalid", 2379), Await.DEADLINE))
+        assertThat(etcd.observe(new Url("http", "etcd.invalid", 2379), Await.DEADLINE))
                 .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                     assertThat(silent.kind()).isEqualTo(Silence.OTHER);
                     assertThat(silent.why()).isEqualTo("the name of its host does not resolve");
@@ -171,7 +171,7 @@ final class LookTest {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             executor.execute(() -> answerLikeAWebServer(server));
-            assertThat(etcd.look(new Url("http", "127.0.0.1", server.getLocalPort()), Await.DEADLINE))
+            assertThat(etcd.observe(new Url("http", "127.0.0.1", server.getLocalPort()), Await.DEADLINE))
                     .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                         assertThat(silent.kind()).isEqualTo(Silence.OTHER);
                         assertThat(silent.why()).startsWith("what answers there does not speak etcd's version 3 API");
@@ -187,7 +187,7 @@ final class LookTest {
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             return executor
                     .invokeAll(endpoints.stream()
-                            .<Callable<EndpointView>>map(endpoint -> () -> etcd.look(endpoint, Await.DEADLINE))
+                            .<Callable<EndpointView>>map(endpoint -> () -> etcd.observe(endpoint, Await.DEADLINE))
                             .toList())
                     .stream()
                     .map(LookTest::value)
@@ -211,7 +211,7 @@ final class LookTest {
     }
 
     private Optional<EndpointView.Answered> answered(Url endpoint) {
-        return etcd.look(endpoint, ONE_POLL) instanceof EndpointView.Answered answered
+        return etcd.observe(endpoint, ONE_POLL) instanceof EndpointView.Answered answered
                 ? Optional.of(answered)
                 : Optional.empty();
     }

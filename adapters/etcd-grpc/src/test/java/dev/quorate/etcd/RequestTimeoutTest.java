@@ -45,7 +45,7 @@ final class RequestTimeoutTest {
             var begun = clock.elapsed();
             // Our own timeout is out of reach, so it is etcd that ends the read.
             assertThat(assertTimeoutPreemptively(
-                            Await.DEADLINE, () -> etcd.look(endpoint, Await.DEADLINE.multipliedBy(2))))
+                            Await.DEADLINE, () -> etcd.observe(endpoint, Await.DEADLINE.multipliedBy(2))))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             seen -> assertThat(seen.reading()).isInstanceOf(EndpointView.NotCurrent.class));
@@ -54,7 +54,7 @@ final class RequestTimeoutTest {
     }
 
     private static boolean isCurrent(GrpcEtcd etcd, Url endpoint) {
-        return etcd.look(endpoint, Await.DEADLINE) instanceof EndpointView.Answered seen
+        return etcd.observe(endpoint, Await.DEADLINE) instanceof EndpointView.Answered seen
                 && seen.reading() instanceof EndpointView.Current;
     }
 }

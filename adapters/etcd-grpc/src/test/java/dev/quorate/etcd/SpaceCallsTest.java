@@ -75,7 +75,7 @@ final class SpaceCallsTest {
     }
 
     private EndpointView.Status status() {
-        return ((EndpointView.Answered) etcd.look(endpoint, Await.DEADLINE)).status();
+        return ((EndpointView.Answered) etcd.observe(endpoint, Await.DEADLINE)).status();
     }
 
     private Contents contents(Vitals.Part part) {

@@ -72,14 +72,14 @@ final class TlsTest {
         assertThat(key).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
         var client = new EtcdAccess.ClientCertificate(ours.certificate(algorithm), key);
         try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(client))))) {
-            assertThat(etcd.look(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
     }
 
     @Test
     void with_the_right_certificates_we_look_and_change() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
-            assertThat(etcd.look(endpoint(), Await.DEADLINE))
+            assertThat(etcd.observe(endpoint(), Await.DEADLINE))
                     .isInstanceOfSatisfying(
                             EndpointView.Answered.class,
                             answered -> assertThat(answered.reading()).isInstanceOf(EndpointView.Current.class));
@@ -171,7 +171,7 @@ final class TlsTest {
             assertThat(silence(etcd, endpoint())).startsWith("TLS");
             Files.copy(ours.ca(), ca, StandardCopyOption.REPLACE_EXISTING);
             Files.setLastModifiedTime(ca, FileTime.from(clock.now().plusSeconds(1)));
-            assertThat(etcd.look(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+            assertThat(etcd.observe(endpoint(), Await.DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         }
     }
 
@@ -213,7 +213,7 @@ final class TlsTest {
             var seen = new ClusterState(
                             new ClusterName("test"),
                             clock.now(),
-                            List.of(etcd.look(endpoint, Await.DEADLINE)),
+                            List.of(etcd.observe(endpoint, Await.DEADLINE)),
                             List.of(),
                             List.of())
                     .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
@@ -230,7 +230,7 @@ final class TlsTest {
                 var front = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var etcd = new EtcdByGeneration(access, clock)) {
             var _ = threads.submit(() -> refuseOnceThenRelay(front, threads));
-            assertThat(etcd.look(new Url("https", "127.0.0.1", front.getLocalPort()), Await.DEADLINE))
+            assertThat(etcd.observe(new Url("https", "127.0.0.1", front.getLocalPort()), Await.DEADLINE))
                     .isInstanceOf(EndpointView.Answered.class);
             threads.shutdownNow();
         }
@@ -285,7 +285,7 @@ final class TlsTest {
     }
 
     private static String silence(GrpcEtcd etcd, Url endpoint) {
-        var silent = (EndpointView.Silent) etcd.look(endpoint, Await.DEADLINE);
+        var silent = (EndpointView.Silent) etcd.observe(endpoint, Await.DEADLINE);
         return silent.kind() + ": " + silent.why();
     }
 }

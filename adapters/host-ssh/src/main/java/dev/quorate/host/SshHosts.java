@@ -69,7 +69,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         return look.at(host, link(host), focus, Deadline.in(deadline));
     }
 

@@ -112,6 +112,6 @@ final class BackoffTest {
     }
 
     private static HostView look(SshHosts hosts) {
-        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
+        return hosts.observe(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
     }
 }

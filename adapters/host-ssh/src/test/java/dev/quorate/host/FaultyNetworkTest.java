@@ -169,7 +169,7 @@ final class FaultyNetworkTest {
 
     private void timeoutInTime() {
         assertThat(assertTimeoutPreemptively(
-                        Await.DEADLINE, () -> hosts.look(ScriptedHost.ADDRESS, Optional.empty(), SHORT)))
+                        Await.DEADLINE, () -> hosts.observe(ScriptedHost.ADDRESS, Optional.empty(), SHORT)))
                 .isInstanceOfSatisfying(
                         Unreached.class,
                         unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));

@@ -120,7 +120,7 @@ final class PinnedKeysTest {
     }
 
     private HostView look() {
-        return hosts.look(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
+        return hosts.observe(ScriptedHost.ADDRESS, Optional.empty(), Await.DEADLINE);
     }
 
     private void pin(String... lines) throws IOException {

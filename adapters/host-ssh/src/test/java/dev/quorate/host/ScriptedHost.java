@@ -146,7 +146,7 @@ final class ScriptedHost implements AutoCloseable {
     void connect(SshHosts hosts) {
         var before = behavior;
         behavior = shell -> shell.exit(0);
-        var _ = hosts.look(ADDRESS, Optional.empty(), Await.DEADLINE);
+        var _ = hosts.observe(ADDRESS, Optional.empty(), Await.DEADLINE);
         lines.removeLast();
         behavior = before;
     }

@@ -112,7 +112,7 @@ final class SshHostsTest {
             shell.say(Fixtures.text("look-masked.out"));
             shell.exit(0);
         });
-        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), Await.DEADLINE);
+        var view = hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/etcd2")), Await.DEADLINE);
         assertThat(view.data()).isPresent();
         assertThat(host.lines().getFirst()).endsWith("look 'etcd2.service' '/var/lib/etcd2' '' '' ''");
     }
@@ -212,7 +212,7 @@ final class SshHostsTest {
 
     @Test
     void a_hostile_focus_is_not_sent() {
-        var view = hosts.look(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)")), Await.DEADLINE);
+        var view = hosts.observe(HOST, Optional.of(new HostFocus(HOST, UNIT, "/var/lib/$(reboot)")), Await.DEADLINE);
         assertThat(view).isInstanceOf(Unreached.class);
         assertThat(host.lines()).isEmpty();
     }
@@ -307,7 +307,7 @@ final class SshHostsTest {
     void a_host_that_takes_the_connection_and_says_nothing_is_a_timeout_in_time() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var frozen = new SshHosts(at(silent.getLocalPort()), new TestClock())) {
-            var view = assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.look(HOST, Optional.empty(), SHORT));
+            var view = assertTimeoutPreemptively(Await.DEADLINE, () -> frozen.observe(HOST, Optional.empty(), SHORT));
             assertThat(view)
                     .isInstanceOfSatisfying(
                             Unreached.class,
@@ -365,7 +365,7 @@ final class SshHostsTest {
         var copy = new FutureTask<>(() -> hosts.act(new Action.CopyData(HOST, "/var/lib/etcd2", "x1"), Await.DEADLINE));
         Thread.ofVirtual().start(copy);
         Await.latch("the copy runs", copying);
-        assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the copy ends", copy)).isEqualTo(new Outcome.Done(List.of("copied")));
     }
@@ -386,7 +386,7 @@ final class SshHostsTest {
         var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the login has begun", dialed);
-        assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
     }
@@ -394,7 +394,7 @@ final class SshHostsTest {
     @Test
     void a_look_that_does_not_end_is_a_timeout() {
         host.behave(shell -> shell.say("root\0yes\0"));
-        var view = hosts.look(HOST, Optional.empty(), SHORT);
+        var view = hosts.observe(HOST, Optional.empty(), SHORT);
         assertThat(view)
                 .isInstanceOfSatisfying(
                         Unreached.class,
@@ -419,7 +419,7 @@ final class SshHostsTest {
         var fence = new FutureTask<>(() -> hosts.act(new Action.Fence(HOST, UNIT), Await.DEADLINE));
         Thread.ofVirtual().start(fence);
         Await.latch("the action has begun", begun);
-        assertThat(hosts.look(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
+        assertThat(hosts.observe(HOST, Optional.empty(), SHORT)).isInstanceOf(Unreached.class);
         looked.countDown();
         assertThat(Await.result("the fence ends", fence)).isEqualTo(new Outcome.Done(List.of("done")));
         Await.latch("the connection with the hanging look is closed afterwards", ended);
@@ -698,7 +698,7 @@ final class SshHostsTest {
     }
 
     private HostView look() {
-        return hosts.look(HOST, Optional.empty(), Await.DEADLINE);
+        return hosts.observe(HOST, Optional.empty(), Await.DEADLINE);
     }
 
     private Unreached unreached() {

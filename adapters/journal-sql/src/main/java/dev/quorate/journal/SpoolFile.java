@@ -63,7 +63,7 @@ final class SpoolFile implements Spool.Writing {
     }
 
     @Override
-    public synchronized Slice cut() {
+    public synchronized Slice cutSlice() {
         flush();
         var kept = isBroken ? new Slice(name, slice.begin(), slice.begin(), 0, slice.received(), "") : slice;
         var cut = new Slice(name, kept.begin(), kept.end(), kept.lines(), kept.left(), Sha256.toHex(digest));

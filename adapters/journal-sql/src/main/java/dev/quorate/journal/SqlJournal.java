@@ -213,19 +213,19 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
     public Inbox inbox() {
         return new Inbox() {
             @Override
-            public boolean keep(Incoming incoming, Instant at) {
+            public boolean add(Incoming incoming, Instant at) {
                 return enqueue(() -> deliveries.keep(incoming, at));
             }
 
             @Override
-            public boolean begin(Incoming incoming) {
+            public boolean claim(Incoming incoming) {
                 var begun = write(() -> deliveries.begin(incoming));
                 begun.ifPresent(deliveries::hasBegun);
                 return begun.isPresent();
             }
 
             @Override
-            public void done(Incoming incoming) {
+            public void markDone(Incoming incoming) {
                 write(() -> deliveries.done(incoming));
             }
 
@@ -235,7 +235,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable
             }
 
             @Override
-            public List<Left> left(Instant now) {
+            public List<Left> unfinished(Instant now) {
                 return write(() -> deliveries.left(now));
             }
         };

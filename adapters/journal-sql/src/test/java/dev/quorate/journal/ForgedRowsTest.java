@@ -81,13 +81,13 @@ final class ForgedRowsTest {
                 .contains("unix:bob")
                 .contains(FORGED);
         assertThat(leading.inbox().kept()).isEmpty();
-        assertThat(leading.inbox().left(NOW)).isEmpty();
+        assertThat(leading.inbox().unfinished(NOW)).isEmpty();
         assertThat(leading.forgedDeliveries()).isEmpty();
     }
 
     @Test
     void what_another_bot_kept_counts_and_a_copy_of_it_under_another_id_does_not() {
-        bob.store().inbox().keep(approval("Ev1"), NOW);
+        bob.store().inbox().add(approval("Ev1"), NOW);
         sql("""
             insert into delivery select chat, 'Ev2', number + 1, kept_millis, stage, account_chat, account_id, room, thread,
                 manner, said, mac from delivery\
@@ -97,24 +97,24 @@ final class ForgedRowsTest {
 
     @Test
     void a_changed_word_or_account_does_not_count() {
-        bob.store().inbox().keep(approval("Ev1"), NOW);
+        bob.store().inbox().add(approval("Ev1"), NOW);
         sql("update delivery set account_id = 'U0CAROL'");
         assertThat(leading.inbox().kept()).isEmpty();
-        assertThat(leading.inbox().begin(approval("Ev1"))).isFalse();
+        assertThat(leading.inbox().claim(approval("Ev1"))).isFalse();
     }
 
     @Test
     void a_row_that_is_put_back_has_no_second_effect() {
-        bob.store().inbox().keep(approval("Ev1"), NOW);
-        assertThat(leading.inbox().begin(approval("Ev1"))).isTrue();
+        bob.store().inbox().add(approval("Ev1"), NOW);
+        assertThat(leading.inbox().claim(approval("Ev1"))).isTrue();
         leading.append(RUN, 1, NOW, new RunEvent.StopAsked("bob"));
-        leading.inbox().done(approval("Ev1"));
+        leading.inbox().markDone(approval("Ev1"));
         sql("update delivery set stage = 'kept'");
         assertThat(leading.inbox().kept()).isEmpty();
-        assertThat(leading.inbox().begin(approval("Ev1"))).isFalse();
+        assertThat(leading.inbox().claim(approval("Ev1"))).isFalse();
         leading.giveBack();
         var next = bob.lead().orElseThrow();
-        assertThat(next.inbox().left(NOW))
+        assertThat(next.inbox().unfinished(NOW))
                 .singleElement()
                 .satisfies(left -> assertThat(left.begun()).isTrue());
         assertThat(next.inbox().kept()).isEmpty();
@@ -199,7 +199,7 @@ final class ForgedRowsTest {
         try (var old = standby("old", Optional.empty())) {
             var before = old.lead().orElseThrow();
             before.append(RUN, 0, NOW, new EventSamples(1).proposed());
-            before.inbox().keep(approval("Ev1"), NOW);
+            before.inbox().add(approval("Ev1"), NOW);
             before.giveBack();
         }
         try (var next = standby("next", "a key that they get later, all of them")) {

@@ -112,7 +112,7 @@ final class LeaseTest {
         assertThatThrownBy(() -> old.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("ada")))
                 .isInstanceOf(JournalException.class)
                 .hasMessage("this bot does not lead in the store " + address + " any more: another bot leads");
-        assertThatThrownBy(() -> old.inbox().left(Instant.EPOCH)).isInstanceOf(JournalException.class);
+        assertThatThrownBy(() -> old.inbox().unfinished(Instant.EPOCH)).isInstanceOf(JournalException.class);
         assertThat(old.lease().isHeld()).isFalse();
         assertThat(young.entries(RUN)).hasSize(1);
         young.append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob"));

@@ -66,23 +66,23 @@ final class StandbyStoreTest {
 
     @Test
     void what_arrives_at_a_bot_that_stands_by_is_there_for_the_one_that_leads() {
-        assertThat(bob.store().inbox().keep(delivery("Ev1"), Instant.EPOCH)).isTrue();
+        assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
         assertThat(leading.inbox().kept()).containsExactly(delivery("Ev1"));
-        assertThat(leading.inbox().begin(delivery("Ev1"))).isTrue();
+        assertThat(leading.inbox().claim(delivery("Ev1"))).isTrue();
     }
 
     @Test
     void what_arrives_at_both_is_new_once() {
-        assertThat(leading.inbox().keep(delivery("Ev1"), Instant.EPOCH)).isTrue();
-        assertThat(bob.store().inbox().keep(delivery("Ev1"), Instant.EPOCH)).isFalse();
-        assertThat(bob.store().inbox().keep(delivery("Ev2"), Instant.EPOCH)).isTrue();
-        assertThat(leading.inbox().keep(delivery("Ev2"), Instant.EPOCH)).isFalse();
+        assertThat(leading.inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
+        assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isFalse();
+        assertThat(bob.store().inbox().add(delivery("Ev2"), Instant.EPOCH)).isTrue();
+        assertThat(leading.inbox().add(delivery("Ev2"), Instant.EPOCH)).isFalse();
     }
 
     @Test
     void what_arrives_while_nobody_leads_waits_for_the_next() {
         leading.giveBack();
-        assertThat(bob.store().inbox().keep(delivery("Ev1"), Instant.EPOCH)).isTrue();
+        assertThat(bob.store().inbox().add(delivery("Ev1"), Instant.EPOCH)).isTrue();
         assertThat(bob.lead().orElseThrow().inbox().kept()).containsExactly(delivery("Ev1"));
     }
 
@@ -96,7 +96,7 @@ final class StandbyStoreTest {
                 .mapToObj(number -> Thread.startVirtualThread(() -> {
                     try {
                         start.await();
-                        inboxes.get(number % 2).keep(delivery("Ev" + number), Instant.EPOCH);
+                        inboxes.get(number % 2).add(delivery("Ev" + number), Instant.EPOCH);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } catch (RuntimeException e) {
@@ -142,12 +142,12 @@ final class StandbyStoreTest {
     void it_reads_the_record_and_writes_nothing_of_it() {
         var store = bob.store();
         assertThat(store.journal().entries(RUN)).hasSize(1);
-        store.inbox().keep(delivery("Ev1"), Instant.EPOCH);
+        store.inbox().add(delivery("Ev1"), Instant.EPOCH);
         assertThat(Stream.<Runnable>of(
                         () -> store.journal().append(RUN, 1, Instant.EPOCH, new RunEvent.StopAsked("bob")),
-                        () -> store.inbox().begin(delivery("Ev1")),
-                        () -> store.inbox().done(delivery("Ev1")),
-                        () -> store.inbox().left(Instant.EPOCH),
+                        () -> store.inbox().claim(delivery("Ev1")),
+                        () -> store.inbox().markDone(delivery("Ev1")),
+                        () -> store.inbox().unfinished(Instant.EPOCH),
                         () -> store.outbox().markDelivered("slack", List.of(), Map.of()),
                         () -> store.outbox().keepNewest("console", 1)))
                 .allSatisfy(change -> assertThatThrownBy(change::run)

@@ -80,7 +80,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final boolean showsWhole(RunId run) {
+    public final boolean showsWholePlan(RunId run) {
         return index.isShownWhole(run);
     }
 
@@ -95,7 +95,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final void collect() {
+    public final void wakeSender() {
         deliveryLoop.wakeUp();
     }
 

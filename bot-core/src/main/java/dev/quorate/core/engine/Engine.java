@@ -6,12 +6,34 @@ import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.PasswordMasker;
+import dev.quorate.core.intake.AckHandler;
+import dev.quorate.core.intake.Autocompleter;
+import dev.quorate.core.intake.BotQuestionHandler;
+import dev.quorate.core.intake.ClusterQuestionHandler;
+import dev.quorate.core.intake.CommandDispatcher;
+import dev.quorate.core.intake.CommandGuide;
+import dev.quorate.core.intake.DeliveryTracker;
+import dev.quorate.core.intake.DirectMessageFilter;
+import dev.quorate.core.intake.DuplicateClusterGuard;
+import dev.quorate.core.intake.IncidentLookup;
+import dev.quorate.core.intake.MessageThrottle;
+import dev.quorate.core.intake.PageLinkHandler;
+import dev.quorate.core.intake.PlanExpiry;
+import dev.quorate.core.intake.PlanRequestHandler;
+import dev.quorate.core.intake.QuietHandler;
+import dev.quorate.core.intake.RecheckHandler;
+import dev.quorate.core.intake.RecordContinuity;
+import dev.quorate.core.intake.RoomDirectory;
+import dev.quorate.core.intake.RunControlHandler;
+import dev.quorate.core.intake.RunResumer;
+import dev.quorate.core.intake.VoteHandler;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Entrance;
@@ -20,8 +42,17 @@ import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.question.StateLine;
+import dev.quorate.core.recording.CheckpointSender;
+import dev.quorate.core.recording.EndpointChooser;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RunActivity;
+import dev.quorate.core.recording.RunRecorder;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.runner.ApproverVerifier;
+import dev.quorate.core.runner.RunContext;
+import dev.quorate.core.runner.RunQueue;
 import dev.quorate.core.snapshot.SnapshotProvider;
 import dev.quorate.core.snapshot.SnapshotScheduler;
 import dev.quorate.core.watch.IncidentRecorder;
@@ -55,21 +86,21 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private static final Duration CUT_SHORT_WITHIN = Duration.ofSeconds(2);
 
     private final Grammar grammar;
-    private final Completion completion;
+    private final Autocompleter completion;
     private final EndpointChooser endpointChooser;
     private final Notifier notifier;
-    private final Ledger recorder;
-    private final Rooms rooms;
-    private final Votes votes;
+    private final RunRecorder recorder;
+    private final RoomDirectory rooms;
+    private final VoteHandler votes;
 
     private final People people;
-    private final Dispatch dispatch;
-    private final Throttle throttle;
-    private final Deliveries deliveries;
-    private final Recovery recovery;
+    private final CommandDispatcher dispatch;
+    private final MessageThrottle throttle;
+    private final DeliveryTracker deliveries;
+    private final RunResumer runResumer;
     private final Watch watch;
     private final WatchSettings watching;
-    private final PageLinks page;
+    private final PageLinkHandler page;
     private final Clock clock;
     private final AtomicBoolean goingDown = new AtomicBoolean();
     /// True while the messages left over from before the start are being answered in order.
@@ -77,15 +108,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private volatile SnapshotProvider snapshots = SnapshotProvider.NONE;
 
-    public Engine(Parts parts) {
+    public Engine(EngineParts parts) {
         this(parts, WatchSettings.OFF);
     }
 
-    public Engine(Parts parts, WatchSettings watching) {
+    public Engine(EngineParts parts, WatchSettings watching) {
         this(parts, watching, Paging.OFF);
     }
 
-    public Engine(Parts parts, WatchSettings watching, Paging paging) {
+    public Engine(EngineParts parts, WatchSettings watching, Paging paging) {
         this.watching = watching;
         clock = parts.clock();
         people = parts.people();
@@ -93,30 +124,33 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var policy = parts.policy();
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(store.outbox(), clock);
-        endpointChooser = EndpointChooser.among(parts.clusters());
-        recorder = new Ledger(
+        endpointChooser = EndpointChooser.forClusters(parts.clusters());
+        recorder = new RunRecorder(
                 store.journal(), notifier, endpointChooser, new CheckpointSender(parts.witness(), notifier), clock);
-        throttle = new Throttle(parts.rateLimit(), people, clock);
-        deliveries = new Deliveries(store.inbox(), notifier, clock);
-        var approvers = new ApproverCheck(people, notifier);
-        var planning = new Planning(parts.runbooks());
-        var context = new RunContext(recorder, approvers, store, planning::of, clock, goingDown::get);
-        rooms = new Rooms(parts.clusters().stream()
+        throttle = new MessageThrottle(parts.rateLimit(), people, clock);
+        deliveries = new DeliveryTracker(store.inbox(), notifier, clock);
+        var approvers = new ApproverVerifier(people, notifier);
+        var planning = new PlanFactory(parts.runbooks());
+        var context =
+                new RunContext(recorder, approvers, store, planning::forAdviceWithoutReads, clock, goingDown::get);
+        rooms = new RoomDirectory(parts.clusters().stream()
                 .map(cluster -> new RunQueue(cluster, context))
                 .toList());
-        completion = new Completion(grammar, rooms, recorder);
+        completion = new Autocompleter(grammar, rooms, recorder);
         var expiry = new PlanExpiry(clock);
-        var duplicates = new Doubles(rooms, recorder, clock);
-        votes = new Votes(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
+        var duplicates = new DuplicateClusterGuard(rooms, recorder, clock);
+        votes = new VoteHandler(rooms, duplicates, recorder, notifier, people, approvers, expiry, clock);
 
         UnaryOperator<ClusterState> remembering = seen -> {
-            var inventory = rooms.queue(seen.name()).orElseThrow().inventory();
-            return OpenRuns.in(
-                    context.revisions().in(seen.with(snapshots.scheduleState(seen.name())), inventory), recorder);
+            var inventory = rooms.findQueue(seen.name()).orElseThrow().inventory();
+            return OpenRuns.addTo(
+                    context.revisionTracker()
+                            .addPastAndSave(seen.with(snapshots.scheduleState(seen.name())), inventory),
+                    recorder);
         };
         var notebook = new Notebook(store.outbox());
         var quiets = new Quiets(notebook, clock);
-        var incidents = new IncidentRecorder(store.incidents(), recorder::open, clock);
+        var incidents = new IncidentRecorder(store.incidents(), recorder::openRuns, clock);
         recorder.onProposed(run -> {
             incidents.addPlan(run);
             incidents.store();
@@ -125,9 +159,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var environment = new Surroundings(
                 remembering,
                 name -> snapshots.scheduleState(name),
-                name -> OpenRuns.of(name, recorder),
-                name -> rooms.queue(name).orElseThrow().plannedEffects(),
-                planning::of,
+                name -> OpenRuns.listFor(name, recorder),
+                name -> rooms.findQueue(name).orElseThrow().plannedEffects(),
+                planning::forAdviceWithoutReads,
                 notifier::tellIncident,
                 notebook,
                 people,
@@ -135,16 +169,17 @@ public final class Engine implements MessageHandler, AutoCloseable {
         watch = new Watch(clusters(), watching, environment, quiets, incidents, paging);
         UnaryOperator<ClusterState> withHistory =
                 seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name()))));
-        page = new PageLinks(rooms, people, approvers, notifier);
+        page = new PageLinkHandler(rooms, people, approvers, notifier);
         var pastIncidents = new IncidentLookup(store.incidents(), rooms, recorder);
-        dispatch = new Dispatch(
-                new Guide(grammar, rooms, recorder, notifier),
+        dispatch = new CommandDispatcher(
+                new CommandGuide(grammar, rooms, recorder, notifier),
                 notifier,
-                new MessageFilter(rooms, people),
+                new DirectMessageFilter(rooms, people),
                 approvers,
-                new Answers(grammar, rooms, recorder, notifier, people, policy, clock, watch, page, pastIncidents),
-                new Inquiries(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
-                new Asks(
+                new BotQuestionHandler(
+                        grammar, rooms, recorder, notifier, people, policy, clock, watch, page, pastIncidents),
+                new ClusterQuestionHandler(planning, rooms, notifier, people, new Observer(clock), withHistory, clock),
+                new PlanRequestHandler(
                         planning,
                         rooms,
                         duplicates,
@@ -156,12 +191,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         policy,
                         store,
                         clock),
-                new Rechecks(rooms, recorder, notifier, clock),
+                new RecheckHandler(rooms, recorder, notifier, clock),
                 votes,
-                new Orders(rooms, recorder, notifier, people, approvers, expiry, clock),
-                new Quieting(rooms, recorder, notifier, people, policy, watch, quiets, clock),
-                new Acknowledgements(people, rooms, notifier, watch));
-        recovery = new Recovery(rooms, recorder, votes, policy, expiry, clock);
+                new RunControlHandler(rooms, recorder, notifier, people, approvers, expiry, clock),
+                new QuietHandler(rooms, recorder, notifier, people, policy, watch, quiets, clock),
+                new AckHandler(people, rooms, notifier, watch));
+        runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);
     }
 
     private List<Watched> clusters() {
@@ -175,17 +210,18 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     /// Lets `page` give out links. Without this call it says that the page is off.
     public void connect(Entrance entrance) {
-        page.leadTo(entrance);
+        page.enable(entrance);
     }
 
     /// Reads the audit record, reports the state of open runs in their rooms, handles any `stop` sent in the
     /// meantime, and continues the runs that need no person. Then answers the messages left unanswered at shutdown,
     /// in order of arrival and before anything new. Chats must start listening only afterwards.
-    public void recover(Continuity continuity) {
+    public void recover(RecordContinuity continuity) {
         watch.resumeIncidents();
         var left = new ArrayList<Incoming>();
-        recovery.recover(continuity, () -> {
-            left.addAll(deliveries.left(incoming -> dispatch.counts(incoming, continuity), dispatch::missesStop));
+        runResumer.resumeAll(continuity, () -> {
+            left.addAll(deliveries.recoverUnfinished(
+                    incoming -> dispatch.replayPolicy(incoming, continuity), dispatch::isMissedStop));
             left.stream().filter(dispatch::stopsRun).forEach(this::answer);
         });
         if (left.isEmpty()) {
@@ -208,17 +244,17 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     /// Recovers from a record about whose past nothing is known.
     public void recover() {
-        recover(Continuity.UNKNOWN);
+        recover(RecordContinuity.UNKNOWN);
     }
 
     /// Adds a warning about the bot itself to `status`, for as long as there is one.
     public void warnInStatus(Supplier<Optional<String>> warning) {
-        notifier.warnOf(warning);
+        notifier.addWarning(warning);
     }
 
     /// Observes every cluster once, so that the first request does not wait for class loading, handshakes and
     /// logins. Returns one log sentence per cluster. Open runs are first reported after this.
-    public List<String> warmUp() throws InterruptedException {
+    public List<String> observeAtStart() throws InterruptedException {
         return new Observer(clock)
                 .observeAtStart(clusters()).stream().map(StateLine::of).toList();
     }
@@ -226,9 +262,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Closes expired plans, and resumes runs that stalled because the store failed. Call it about once a second. A
     /// late call cannot allow a late approval, because each vote checks the time itself.
     public void tick() {
-        votes.expire();
-        votes.follow();
-        recovery.takeUpAbandoned();
+        votes.closeExpiredPlans();
+        votes.applyRecordedVotes();
+        runResumer.resumeAbandoned();
         handleStoredMessages();
     }
 
@@ -236,9 +272,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
     public void handle(Incoming typed) {
         var incoming = typed.withText(PasswordMasker.mask(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
-            case Throttle.No(var word) -> word.ifPresent(refusal -> slowDown(incoming, refusal));
-            case Throttle.Yes _ when deliveries.isNew(incoming) -> threads.execute(() -> answer(incoming));
-            case Throttle.Yes _ -> {}
+            case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuseThrottled(incoming, refusal));
+            case MessageThrottle.Yes _ when deliveries.storeIfNew(incoming) -> threads.execute(() -> answer(incoming));
+            case MessageThrottle.Yes _ -> {}
         }
     }
 
@@ -246,23 +282,25 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// failed as we were about to start. With several bots, call it several times a second.
     public void handleStoredMessages() {
         if (!catchingUp.get()) {
-            deliveries.kept(dispatch::counts).forEach(incoming -> threads.execute(() -> answer(incoming)));
+            deliveries
+                    .takeUnclaimed(dispatch::replayPolicy)
+                    .forEach(incoming -> threads.execute(() -> answer(incoming)));
         }
     }
 
-    private void slowDown(Incoming incoming, Refusal refusal) {
+    private void refuseThrottled(Incoming incoming, Refusal refusal) {
         LOG.warn("{} says too much at once; not all of it is heard", incoming.account());
         threads.execute(() -> notifier.refuseToAsker(incoming, refusal));
     }
 
     /// Answers from memory, and waits for nothing.
-    public Activity activity() {
+    public RunActivity activity() {
         return recorder.activity();
     }
 
     /// The endpoint that the commands of this run's card point at.
-    public Url via(Progress progress) {
-        return endpointChooser.via(progress);
+    public Url chooseEndpoint(Progress progress) {
+        return endpointChooser.chooseEndpoint(progress);
     }
 
     /// Whole commands that begin with what was typed.
@@ -271,15 +309,15 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// All commands, for chats that have forms for them.
-    public List<CommandForm> offers() {
+    public List<CommandForm> listCommands() {
         return grammar.forms();
     }
 
     /// Suggests values for a form field of this kind, from what is known, without an observation.
     ///
     /// - `cluster`: the cluster filled in on the same form
-    public List<CompletionItem> candidates(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
-        return completion.fitting(kind, room, cluster, typed);
+    public List<CompletionItem> suggestValues(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+        return completion.suggest(kind, room, cluster, typed);
     }
 
     /// Returns the clusters with a room in this account's chat, with their open plans and runs; none for an unknown
@@ -291,20 +329,20 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         && queue.roomIn(account.chat()).isPresent())
                 .forEach(queue -> clusters.put(
                         queue.name().value(),
-                        recorder.open(queue.name()).stream()
-                                .map(run -> Card.of(run, via(run)))
+                        recorder.openRuns(queue.name()).stream()
+                                .map(run -> Card.of(run, chooseEndpoint(run)))
                                 .toList()));
         return clusters;
     }
 
     /// Creates the scheduler of snapshots, and lets observations and restores use it.
-    public SnapshotScheduler keepSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> making) {
+    public SnapshotScheduler attachSnapshots(Function<SnapshotScheduler.Context, SnapshotScheduler> making) {
         var snapshotScheduler = making.apply(new SnapshotScheduler.Context(
-                recorder::open,
+                recorder::openRuns,
                 cluster -> recorder.lineages()
-                        .of(rooms.queue(cluster).orElseThrow().inventory()),
+                        .read(rooms.findQueue(cluster).orElseThrow().inventory()),
                 watching::speaksOf,
-                (cluster, text) -> rooms.queue(cluster)
+                (cluster, text) -> rooms.findQueue(cluster)
                         .ifPresent(queue -> announce(queue.inventory().rooms(), text))));
         snapshots = snapshotScheduler;
         return snapshotScheduler;
@@ -312,7 +350,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     /// Posts the text to every configured room.
     public void announce(String text) {
-        announce(rooms.all(), text);
+        announce(rooms.allRooms(), text);
     }
 
     private void announce(Collection<String> recipients, String text) {
@@ -320,13 +358,13 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Lets each run finish its current action and park. Returns false if one did not in time.
-    public boolean park(Duration within) {
+    public boolean parkRuns(Duration within) {
         goingDown.set(true);
         var deadline = clock.elapsed().plus(within);
         try {
             for (var queue : rooms.queues()) {
                 var left = deadline.minus(clock.elapsed());
-                if (!queue.quiet(left.isNegative() ? Duration.ZERO : left)) {
+                if (!queue.awaitIdle(left.isNegative() ? Duration.ZERO : left)) {
                     return false;
                 }
             }
@@ -338,7 +376,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// Interrupts all answers in progress and waits for them, so that none is using the store when it is closed next.
-    /// `park` waits for running runs.
+    /// `parkRuns` waits for running runs.
     @Override
     public void close() {
         goingDown.set(true);
@@ -356,18 +394,18 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private void answer(Incoming incoming) {
         try {
             if (goingDown.get()) {
-                putOff(incoming);
+                deferUntilRestart(incoming);
                 return;
             }
-            if (deliveries.begin(incoming)) {
+            if (deliveries.claim(incoming)) {
                 dispatch.answer(incoming);
-                deliveries.done(incoming);
+                deliveries.markDone(incoming);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Journal.JournalException e) {
             LOG.error("the record failed while answering", e);
-            deliveries.failed(incoming);
+            deliveries.markFailed(incoming);
             notifier.reportFailure(
                     incoming.place(),
                     "",
@@ -377,7 +415,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// During shutdown, a delivered message stays stored and is answered after the restart. Any other is dropped.
-    private void putOff(Incoming incoming) {
+    private void deferUntilRestart(Incoming incoming) {
         if (incoming.delivery().isEmpty()) {
             notifier.refuseToAsker(
                     incoming, new Refusal("I did nothing.", "I am shutting down.", "Say it again when I am back."));

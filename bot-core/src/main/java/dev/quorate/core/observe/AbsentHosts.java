@@ -46,7 +46,7 @@ public final class AbsentHosts implements ClusterReader {
                         view.address(),
                         host -> new Poll<>(
                                 view,
-                                () -> cluster.hosts().look(host, Optional.empty(), Patience.HOST),
+                                () -> cluster.hosts().observe(host, Optional.empty(), Patience.HOST),
                                 Patience::isAway));
             }
         }
@@ -55,7 +55,7 @@ public final class AbsentHosts implements ClusterReader {
                 endpointPolls.computeIfAbsent(
                         view.endpoint(),
                         url -> new Poll<>(
-                                view, () -> cluster.etcd().look(url, Patience.ENDPOINT), AbsentHosts::isSilent));
+                                view, () -> cluster.etcd().observe(url, Patience.ENDPOINT), AbsentHosts::isSilent));
             }
         }
     }
@@ -101,10 +101,10 @@ public final class AbsentHosts implements ClusterReader {
             }
 
             @Override
-            public EndpointView look(Url endpoint, Duration deadline) {
+            public EndpointView observe(Url endpoint, Duration deadline) {
                 return Optional.ofNullable(endpointPolls.get(endpoint))
                         .flatMap(poll -> poll.silence)
-                        .orElseGet(() -> cluster.etcd().look(endpoint, deadline));
+                        .orElseGet(() -> cluster.etcd().observe(endpoint, deadline));
             }
         };
     }
@@ -118,10 +118,10 @@ public final class AbsentHosts implements ClusterReader {
             }
 
             @Override
-            public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+            public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
                 return Optional.ofNullable(hostPolls.get(host))
                         .flatMap(poll -> poll.silence)
-                        .orElseGet(() -> cluster.hosts().look(host, focus, deadline));
+                        .orElseGet(() -> cluster.hosts().observe(host, focus, deadline));
             }
         };
     }

@@ -93,7 +93,7 @@ record Hashes(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
 
     /// Any later revision also includes the writes that the observation saw.
     private Optional<Long> newest(MemberData one) {
-        return etcd.look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
+        return etcd.observe(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current current
                 ? Optional.of(current.revision())
                 : Optional.empty();

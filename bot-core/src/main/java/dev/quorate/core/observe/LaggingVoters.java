@@ -23,8 +23,9 @@ record LaggingVoters(EtcdReader etcd) {
         for (var voter : voters(first)) {
             for (var asks = 0; asks < ASKS && isUndecided(voter.endpoint(), seen); asks++) {
                 var again = seen.with(seen.endpoints().stream()
-                        .map(view ->
-                                view.endpoint().equals(voter.endpoint()) ? etcd.look(view.endpoint(), DEADLINE) : view)
+                        .map(view -> view.endpoint().equals(voter.endpoint())
+                                ? etcd.observe(view.endpoint(), DEADLINE)
+                                : view)
                         .toList());
                 seen = voters(again).size() == voters(seen).size() ? again : seen;
             }

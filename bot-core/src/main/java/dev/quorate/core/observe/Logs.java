@@ -61,7 +61,7 @@ record Logs(HostReader hosts) {
     /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this
     /// observes the host again: a member that is neither up nor readable counts as lost.
     private HostView withEnd(HostView view, HostView.DataDirectory data) {
-        return read(view, data).orElseGet(() -> hosts.look(view.address(), Optional.empty(), DEADLINE));
+        return read(view, data).orElseGet(() -> hosts.observe(view.address(), Optional.empty(), DEADLINE));
     }
 
     private Optional<HostView> read(HostView view, HostView.DataDirectory data) {

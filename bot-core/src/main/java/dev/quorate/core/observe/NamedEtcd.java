@@ -19,8 +19,8 @@ import java.util.Set;
 /// Takes endpoints under the members' names, and dials the configured ones.
 public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
-        return named(endpoint, etcd.look(names.dialed(endpoint), deadline));
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return named(endpoint, etcd.observe(names.dialed(endpoint), deadline));
     }
 
     private static EndpointView named(Url endpoint, EndpointView dialed) {

@@ -19,8 +19,8 @@ import java.util.function.Function;
 /// made once.
 public record OwnTimeEtcd(EtcdPort etcd, Clock clock) implements EtcdPort, ForwardingEtcdReader {
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
-        return view(deadline, within -> etcd.look(endpoint, within));
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return view(deadline, within -> etcd.observe(endpoint, within));
     }
 
     @Override

@@ -21,11 +21,11 @@ import java.util.function.Function;
 /// Gives the reads of hosts their deadlines in the bot's [OwnTime]. An action is executed once.
 public record OwnTimeHosts(HostPort hosts, Clock clock) implements HostPort, ForwardingHostReader {
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         return new OwnTime(clock)
                 .read(
                         deadline,
-                        within -> hosts.look(host, focus, within),
+                        within -> hosts.observe(host, focus, within),
                         view -> view instanceof HostView.Unreached gone && mayNeedTime(gone.obstacle()),
                         (last, why) -> new HostView.Unreached(
                                 host, last.evidence(), HostView.Obstacle.BOT_LATE, why, SlowBotDetector.CURE));

@@ -86,7 +86,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
     /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
     boolean answerAtLast(List<Url> endpoints) throws InterruptedException {
         var answering = BatchRunner.mapAtOnce(
-                        endpoints, endpoint -> cluster.etcd().look(endpoint, AT_LAST))
+                        endpoints, endpoint -> cluster.etcd().observe(endpoint, AT_LAST))
                 .stream()
                 .filter(EndpointView.Answered.class::isInstance)
                 .toList();
@@ -103,7 +103,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
             var isKnown = cluster.silences().endpoints.has(endpoint, clock.elapsed());
             var deadline = isKnown && BRIEFLY.compareTo(patient) < 0 ? BRIEFLY : patient;
             var isSlow = !isKnown && cluster.silences().slow.has(endpoint, clock.elapsed());
-            asked.add(threads.submit(() -> cluster.etcd().look(endpoint, isSlow ? AT_LAST : deadline)));
+            asked.add(threads.submit(() -> cluster.etcd().observe(endpoint, isSlow ? AT_LAST : deadline)));
         }
         var views = BatchRunner.awaitAll(asked);
         views.stream()
@@ -145,7 +145,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
         var brief = cluster.silences().hosts.has(host, clock.elapsed());
         var deadline = brief ? BRIEFLY : mode == Mode.ANSWER ? ENDPOINT : HOST;
         return new Visit(
-                host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
+                host, focus, brief, threads.submit(() -> cluster.hosts().observe(host, focus, deadline)));
     }
 
     /// Waits for the hosts. One that was not reached in time, although its endpoint shows life, is read again.
@@ -172,7 +172,7 @@ record Patience(ClusterReader cluster, Clock clock, Mode mode, ExecutorService t
         if (!visit.brief() && known.logins.has(host, clock.elapsed())) {
             return view;
         }
-        var second = cluster.hosts().look(host, visit.focus(), HOST);
+        var second = cluster.hosts().observe(host, visit.focus(), HOST);
         if (isAway(second)) {
             known.logins.prove(host, clock.elapsed());
         }

@@ -59,7 +59,7 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
     ClusterState readEndpointsOnce(Duration deadline) throws InterruptedException {
         var at = clock.now();
         var views = BatchRunner.mapAtOnce(
-                cluster.inventory().endpoints(), url -> cluster.etcd().look(url, deadline));
+                cluster.inventory().endpoints(), url -> cluster.etcd().observe(url, deadline));
         return new ClusterState(cluster.inventory().name(), at, views, List.of(), List.of());
     }
 

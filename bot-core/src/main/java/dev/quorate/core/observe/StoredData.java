@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
-/// matters: files that are read after the cluster are ahead of it whenever a client writes.
+/// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The
+/// order matters: files that are read after the cluster are ahead of it whenever a client writes.
 record StoredData(ClusterReader cluster, Clock clock) {
     private static final Duration READING = Duration.ofSeconds(10);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
@@ -135,7 +135,7 @@ record StoredData(ClusterReader cluster, Clock clock) {
     /// are not clear, the old ones stay, and their age keeps them from being compared.
     private ClusterState askedAgain(ClusterState seen) {
         var again = seen.with(seen.endpoints().stream()
-                        .map(view -> isCurrent(view) ? cluster.etcd().look(view.endpoint(), DEADLINE) : view)
+                        .map(view -> isCurrent(view) ? cluster.etcd().observe(view.endpoint(), DEADLINE) : view)
                         .toList())
                 .with(seen.before());
         return again.health() instanceof ClusterHealth.Clear ? again : seen;

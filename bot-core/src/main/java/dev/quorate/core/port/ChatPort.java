@@ -47,12 +47,12 @@ public interface ChatPort {
     }
 
     /// Whether the whole plan can be read in this chat's room for the run. If not, it cannot be approved there.
-    boolean showsWhole(RunId run);
+    boolean showsWholePlan(RunId run);
 
     /// Returns why the whole plan cannot be read there, as the end of a sentence, or empty if it can. Checked at each
     /// vote, because messages get deleted. May take seconds, so callers must not hold a lock.
     default Optional<String> whyPlanUnreadable(RunId run) {
-        return showsWhole(run)
+        return showsWholePlan(run)
                 ? Optional.empty()
                 : Optional.of("its card is on its way, or shows only a part and the rest is on its way");
     }
@@ -62,7 +62,7 @@ public interface ChatPort {
         void tell(Place place, Notice notice);
 
         @Override
-        default boolean showsWhole(RunId run) {
+        default boolean showsWholePlan(RunId run) {
             return true;
         }
     }
@@ -92,8 +92,8 @@ public interface ChatPort {
         }
 
         @Override
-        public boolean showsWhole(RunId run) {
-            return here.showsWhole(run);
+        public boolean showsWholePlan(RunId run) {
+            return here.showsWholePlan(run);
         }
 
         @Override
@@ -115,7 +115,7 @@ public interface ChatPort {
     /// A chat that can be unreachable. Its notices wait in the Outbox, in order, until the chat has them.
     interface Queued extends ChatPort {
         /// Signals that outbox entries are waiting. Returns immediately.
-        void collect();
+        void wakeSender();
 
         /// Sends a message of the watch that the outbox could not take. Returns immediately. The message waits in
         /// memory, so it ends with the process.

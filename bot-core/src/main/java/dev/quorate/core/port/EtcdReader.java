@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/// The part of one cluster's etcd API that changes nothing. Every call goes to exactly one endpoint, on a client of its
-/// own, with a deadline; nothing is retried underneath.
+/// The part of one cluster's etcd API that changes nothing. Every call goes to exactly one endpoint, on a client of
+/// its own, with a deadline; nothing is retried underneath.
 public interface EtcdReader {
     /// A larger database is brought into memory before it is hashed, so that writes do not wait for the disk.
     long LARGE_BYTES = 256L << 20;
 
     /// Reads the status, does a linearizable read, then reads the member list and the alarms from the same endpoint.
     /// Never throws because of the endpoint; returns within the deadline.
-    EndpointView look(Url endpoint, Duration deadline);
+    EndpointView observe(Url endpoint, Duration deadline);
 
     /// Like `observe`, for callers that poll every few seconds. It may keep its connection, and puts nothing into
     /// etcd's log while no alarm is raised.

@@ -20,8 +20,8 @@ public interface ForwardingEtcdReader extends EtcdReader {
     EtcdReader etcd();
 
     @Override
-    default EndpointView look(Url endpoint, Duration deadline) {
-        return etcd().look(endpoint, deadline);
+    default EndpointView observe(Url endpoint, Duration deadline) {
+        return etcd().observe(endpoint, deadline);
     }
 
     @Override

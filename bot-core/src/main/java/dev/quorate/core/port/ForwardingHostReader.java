@@ -22,8 +22,8 @@ public interface ForwardingHostReader extends HostReader {
     HostReader hosts();
 
     @Override
-    default HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-        return hosts().look(host, focus, deadline);
+    default HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+        return hosts().observe(host, focus, deadline);
     }
 
     @Override

@@ -21,7 +21,7 @@ public interface HostReader {
     /// Collects everything a plan must know about a host, in one SSH session. The unit and the data directory come
     /// from `focus` if present, and are discovered otherwise. Never throws because of the host; returns within the
     /// deadline.
-    HostView look(Address host, Optional<HostFocus> focus, Duration deadline);
+    HostView observe(Address host, Optional<HostFocus> focus, Duration deadline);
 
     /// Reads in one SSH session what may explain a fault of the etcd in this view. Changes nothing, never throws
     /// because of the host, and returns within the deadline; empty if the host did not answer.
@@ -46,8 +46,8 @@ public interface HostReader {
     /// Entries that are just being written may be missing.
     LogRead readLogInUse(Address host, String dataDirectory, Duration deadline);
 
-    /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if it
-    /// cannot be read or does not cover that index.
+    /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if
+    /// it cannot be read or does not cover that index.
     Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline);
 
     /// Reads the database in a `member` directory that was set aside. Returns empty if it cannot be read.

@@ -13,19 +13,19 @@ public interface Inbox {
     Duration REMEMBERED = Duration.ofDays(7);
 
     /// Stores a delivery durably. Returns false for a known delivery, which has taken effect or will.
-    boolean keep(Incoming incoming, Instant at);
+    boolean add(Incoming incoming, Instant at);
 
     /// Claims a stored delivery for processing. Only one caller gets true, and only once. Durable when it returns.
-    boolean begin(Incoming incoming);
+    boolean claim(Incoming incoming);
 
     /// Marks the delivery as processed.
-    void done(Incoming incoming);
+    void markDone(Incoming incoming);
 
     /// Returns the stored deliveries that were not started, oldest first. Another bot may have stored them.
     List<Incoming> kept();
 
     /// Returns the stored deliveries that are not done, oldest first. Forgets those older than REMEMBERED.
-    List<Left> left(Instant now);
+    List<Left> unfinished(Instant now);
 
     /// - `begun`: the message may already have taken effect, fully or in part
     record Left(Incoming incoming, boolean begun) {}

@@ -26,7 +26,7 @@ final class NoSpool implements Spool {
         }
 
         @Override
-        public Slice cut() {
+        public Slice cutSlice() {
             var slice = new Slice("", 0, 0, 0, left, "");
             left = 0;
             return slice;

@@ -23,7 +23,7 @@ public interface Spool {
         void add(String line);
 
         /// Returns the slice of lines added since the last cut. It can be read once this returns.
-        Slice cut();
+        Slice cutSlice();
 
         @Override
         void close();

@@ -22,13 +22,13 @@ public final class MemoryInbox implements Inbox {
     private final Map<Key, Kept> deliveries = new LinkedHashMap<>();
 
     @Override
-    public synchronized boolean keep(Incoming incoming, Instant at) {
+    public synchronized boolean add(Incoming incoming, Instant at) {
         forget(at);
         return deliveries.putIfAbsent(key(incoming), new Kept(incoming, at, Stage.KEPT)) == null;
     }
 
     @Override
-    public synchronized boolean begin(Incoming incoming) {
+    public synchronized boolean claim(Incoming incoming) {
         var kept = deliveries.get(key(incoming));
         if (kept == null || kept.stage() != Stage.KEPT) {
             return false;
@@ -38,7 +38,7 @@ public final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public synchronized void done(Incoming incoming) {
+    public synchronized void markDone(Incoming incoming) {
         to(incoming, Stage.DONE);
     }
 
@@ -51,7 +51,7 @@ public final class MemoryInbox implements Inbox {
     }
 
     @Override
-    public synchronized List<Left> left(Instant now) {
+    public synchronized List<Left> unfinished(Instant now) {
         forget(now);
         return deliveries.values().stream()
                 .filter(kept -> kept.stage() != Stage.DONE)

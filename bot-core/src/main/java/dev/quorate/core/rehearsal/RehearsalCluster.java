@@ -80,7 +80,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized EndpointView look(Url endpoint, Duration deadline) {
+    public synchronized EndpointView observe(Url endpoint, Duration deadline) {
         settle();
         return etcd.look(endpoint, deadline);
     }
@@ -119,7 +119,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public synchronized HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public synchronized HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         settle();
         return hosts.look(host, focus);
     }
@@ -128,7 +128,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
     public synchronized Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
         var outcome = act(action, deadline);
         return outcome instanceof Outcome.Done
-                ? new Acted(outcome, Optional.of(look(action.host(), Optional.of(focus), deadline)))
+                ? new Acted(outcome, Optional.of(observe(action.host(), Optional.of(focus), deadline)))
                 : Acted.blindly(outcome);
     }
 
@@ -177,7 +177,7 @@ public class RehearsalCluster implements EtcdPort, HostPort {
 
     @Override
     public EndpointView glance(Url endpoint, Duration deadline) {
-        return look(endpoint, deadline);
+        return observe(endpoint, deadline);
     }
 
     @Override

@@ -36,14 +36,14 @@ public final class SnapshotSource {
 
     List<EndpointView.Answered> readEndpoints() {
         return endpoints.stream()
-                .map(endpoint -> etcd.look(endpoint, READ))
+                .map(endpoint -> etcd.observe(endpoint, READ))
                 .flatMap(view -> view instanceof EndpointView.Answered answered ? Stream.of(answered) : Stream.empty())
                 .toList();
     }
 
     /// Asks twice, because one timeout may be the bot's own pause.
     boolean isAnswering(Url endpoint) {
-        return IntStream.range(0, 2).anyMatch(_ -> etcd.look(endpoint, READ) instanceof EndpointView.Answered);
+        return IntStream.range(0, 2).anyMatch(_ -> etcd.observe(endpoint, READ) instanceof EndpointView.Answered);
     }
 
     Optional<DataHash.Hashed> readHash(Url endpoint, long revision) {

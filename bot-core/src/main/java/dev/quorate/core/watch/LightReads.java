@@ -29,8 +29,8 @@ record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, Silences s
 
     private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return brief ? etcd.glance(endpoint, deadline) : etcd.look(endpoint, deadline);
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            return brief ? etcd.glance(endpoint, deadline) : etcd.observe(endpoint, deadline);
         }
 
         @Override

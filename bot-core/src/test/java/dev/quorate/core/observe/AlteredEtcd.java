@@ -17,8 +17,8 @@ public record AlteredEtcd(EtcdPort etcd, UnaryOperator<EndpointView> change, Lon
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
-        return change.apply(etcd.look(endpoint, deadline));
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return change.apply(etcd.observe(endpoint, deadline));
     }
 
     @Override

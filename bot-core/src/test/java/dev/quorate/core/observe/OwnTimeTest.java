@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
@@ -59,7 +59,7 @@ final class OwnTimeTest {
         machine.holdsUp(ofMillis(1200), 1);
         cluster.freeze(1);
 
-        assertThat(silence(watched.etcd().look(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TIMEOUT);
+        assertThat(silence(watched.etcd().observe(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TIMEOUT);
         assertThat(machine.deadlines(1)).containsExactly(ofSeconds(2), ofSeconds(5));
     }
 
@@ -68,7 +68,7 @@ final class OwnTimeTest {
         machine.holdsUp(ofSeconds(5), 1);
         cluster.freeze(1);
 
-        assertThat(silence(watched.etcd().look(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TIMEOUT);
+        assertThat(silence(watched.etcd().observe(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TIMEOUT);
         assertThat(machine.deadlines(1)).containsExactly(ofSeconds(2), ofSeconds(8));
     }
 
@@ -85,7 +85,7 @@ final class OwnTimeTest {
         machine.holdsUp(ofMillis(1500), 1);
         var etcd = new OwnTimeEtcd(new WrongCertificate(machine), machine);
 
-        assertThat(silence(etcd.look(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TLS);
+        assertThat(silence(etcd.observe(first, ofSeconds(2)))).isEqualTo(EndpointView.Silence.TLS);
         assertThat(machine.deadlines(1)).containsExactly(ofSeconds(2), ofSeconds(8));
     }
 
@@ -143,9 +143,10 @@ final class OwnTimeTest {
     @Test
     void a_fire_drill_takes_no_unknown_member_for_dead() throws Exception {
         machine.holdsUp(FOR_EVER, 3);
-        var drill = new FireDrill(List.of(), Disk.ENDLESS, machine);
+        var drill = new RepairPreflight(List.of(), Disk.ENDLESS, machine);
 
-        assertThat(drill.of(watched, drill.look(watched), Optional.empty())).isEqualTo(new FireDrill.TooSlow());
+        assertThat(drill.check(watched, drill.observe(watched), Optional.empty()))
+                .isEqualTo(new RepairPreflight.TooSlow());
     }
 
     private Report health() throws InterruptedException {
@@ -170,8 +171,8 @@ final class OwnTimeTest {
 
     private record WrongCertificate(EtcdPort etcd) implements ForwardingEtcd {
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            var evidence = etcd.look(endpoint, deadline).evidence();
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            var evidence = etcd.observe(endpoint, deadline).evidence();
             return new EndpointView.Silent(endpoint, evidence, EndpointView.Silence.TLS, "it has expired");
         }
     }

@@ -202,8 +202,8 @@ final class PatienceTest {
 
     private record SlowEtcd(EtcdPort etcd) implements ForwardingEtcd {
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            var view = etcd.look(endpoint, deadline);
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            var view = etcd.observe(endpoint, deadline);
             return deadline.toSeconds() < 3 ? late(view) : view;
         }
     }
@@ -211,12 +211,12 @@ final class PatienceTest {
     /// Notes the deadline of the last visit to the third host.
     private final class Hosts implements ForwardingHosts {
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
             if (host.equals(third.address())) {
                 forHost = deadline;
                 visits.incrementAndGet();
             }
-            return cluster.look(host, focus, deadline);
+            return cluster.observe(host, focus, deadline);
         }
 
         @Override

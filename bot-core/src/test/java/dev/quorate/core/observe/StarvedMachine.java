@@ -57,11 +57,11 @@ final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         deadlines
                 .computeIfAbsent(endpoint.address(), _ -> new CopyOnWriteArrayList<>())
                 .add(deadline);
-        var view = cluster.look(endpoint, deadline);
+        var view = cluster.observe(endpoint, deadline);
         var isSilent = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT;
         return isInTime(endpoint.address(), deadline, isSilent)
                 ? view
@@ -69,8 +69,8 @@ final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-        var view = cluster.look(host, focus, deadline);
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+        var view = cluster.observe(host, focus, deadline);
         return isInTime(host, deadline, view instanceof HostView.Unreached)
                 ? view
                 : new HostView.Unreached(host, view.evidence(), HostView.Obstacle.TIMEOUT, "no answer", "Look.");

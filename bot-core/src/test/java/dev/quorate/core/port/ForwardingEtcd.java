@@ -12,7 +12,7 @@ public interface ForwardingEtcd extends EtcdPort, ForwardingEtcdReader {
 
     @Override
     default EndpointView glance(Url endpoint, Duration deadline) {
-        return look(endpoint, deadline);
+        return observe(endpoint, deadline);
     }
 
     @Override

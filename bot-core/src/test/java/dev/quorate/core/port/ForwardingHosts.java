@@ -20,7 +20,7 @@ public interface ForwardingHosts extends HostPort, ForwardingHostReader {
     default Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
         var outcome = act(action, deadline);
         return outcome instanceof Outcome.Done
-                ? new Acted(outcome, Optional.of(look(action.host(), Optional.of(focus), deadline)))
+                ? new Acted(outcome, Optional.of(observe(action.host(), Optional.of(focus), deadline)))
                 : Acted.blindly(outcome);
     }
 }

@@ -263,8 +263,8 @@ public final class SimulatedCluster extends RehearsalCluster {
     }
 
     @Override
-    public synchronized HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-        return databaseControls.measured(super.look(host, focus, deadline));
+    public synchronized HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+        return databaseControls.measured(super.observe(host, focus, deadline));
     }
 
     @Override

@@ -73,7 +73,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
                 new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds, way.network()),
-                new DiscordChat.Commands(engine.offers(), engine::candidates),
+                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
                 dependencies.of(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
     }

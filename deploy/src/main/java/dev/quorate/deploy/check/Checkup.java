@@ -121,8 +121,8 @@ public final class Checkup {
             return lines;
         })));
         for (var host : inventory.hosts()) {
-            var access =
-                    executor.submit(() -> List.of(hosts.of(connected.hosts().look(host, Optional.empty(), deadline))));
+            var access = executor.submit(
+                    () -> List.of(hosts.of(connected.hosts().observe(host, Optional.empty(), deadline))));
             parts.add(new Part("host " + host, access));
         }
         return parts;

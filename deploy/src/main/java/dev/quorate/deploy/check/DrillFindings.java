@@ -3,10 +3,10 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.detect.bot.SlowBotDetector;
-import dev.quorate.core.engine.FireDrill;
-import dev.quorate.core.engine.FireDrill.Case;
-import dev.quorate.core.engine.FireDrill.Repair;
 import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.planning.RepairPreflight;
+import dev.quorate.core.planning.RepairPreflight.Case;
+import dev.quorate.core.planning.RepairPreflight.Repair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,36 +14,37 @@ import java.util.stream.Collectors;
 /// Reports the preflight checks, one line for each repair. A repair that Quorate is configured to do and could not
 /// finish is a failure. One that this set-up leaves to people, or that could not be tried in full, is a warning.
 record DrillFindings(ClusterState seen) {
-    List<CheckLine> of(FireDrill.Result result) {
+    List<CheckLine> of(RepairPreflight.Result result) {
         return switch (result) {
-            case FireDrill.Managed(var manager) ->
+            case RepairPreflight.Managed(var manager) ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because " + manager.word() + " manages the members"),
                         "practice the repairs in the manual of " + manager.word()));
-            case FireDrill.NoLogin _ ->
+            case RepairPreflight.NoLogin _ ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
-            case FireDrill.TooSlow _ ->
+            case RepairPreflight.TooSlow _ ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because my own machine is too slow"), SlowBotDetector.CURE));
-            case FireDrill.NoQuorum _ ->
+            case RepairPreflight.NoQuorum _ ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because the members cannot be listed"),
                         "run `quorate health " + seen.name() + "`"));
-            case FireDrill.Refused(var refusal) ->
+            case RepairPreflight.Refused(var refusal) ->
                 List.of(CheckLine.fail(about("every plan would be refused. " + refusal.why()), refusal.instead()));
-            case FireDrill.Tried tried -> tried(tried);
+            case RepairPreflight.Checked checked -> tried(checked);
         };
     }
 
-    private List<CheckLine> tried(FireDrill.Tried tried) {
+    private List<CheckLine> tried(RepairPreflight.Checked checked) {
         var findings = new ArrayList<CheckLine>();
-        var voters = tried.health().voters().size();
+        var voters = checked.health().voters().size();
         for (var repair : Repair.values()) {
-            var cases =
-                    tried.cases().stream().filter(one -> one.repair() == repair).toList();
+            var cases = checked.cases().stream()
+                    .filter(one -> one.repair() == repair)
+                    .toList();
             if (!cases.isEmpty()) {
                 findings.add(finding(repair, cases));
             } else if (repair == Repair.REPLACE) {
@@ -53,7 +54,7 @@ record DrillFindings(ClusterState seen) {
                         "add members; until then only `recover cluster` and `restore cluster` can repair it"));
             }
         }
-        if (tried.health().healthyVoters().size() < voters) {
+        if (checked.health().healthyVoters().size() < voters) {
             findings.add(CheckLine.warn(
                     about("the preflight checks are not complete while a voter is down"),
                     "run `quorate health " + seen.name() + "`"));

@@ -3,17 +3,17 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.engine.FireDrill;
-import dev.quorate.core.engine.Lineages;
-import dev.quorate.core.engine.Overlap;
-import dev.quorate.core.engine.Overlaps;
-import dev.quorate.core.engine.Planning;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.planning.ClusterOverlap;
+import dev.quorate.core.planning.OverlapFinder;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.RepairPreflight;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Resolver;
+import dev.quorate.core.recording.LineageReader;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.runbooks.Runbooks;
@@ -36,26 +36,26 @@ public final class Drills {
     private final Configuration configuration;
     private final Resolver resolver;
     private final Clock clock;
-    private final FireDrill drill;
-    private final Overlaps overlaps;
+    private final RepairPreflight drill;
+    private final OverlapFinder overlaps;
     private final Map<ClusterName, Lineage> lineages;
-    private final Map<ClusterName, Overlaps.Looked> looked = new ConcurrentHashMap<>();
+    private final Map<ClusterName, OverlapFinder.ObservedCluster> looked = new ConcurrentHashMap<>();
 
     public Drills(Configuration configuration, Resolver resolver, Clock clock) {
         this.configuration = configuration;
         this.resolver = resolver;
         this.clock = clock;
-        drill = new FireDrill(Runbooks.all(), StoreFindings.disk(configuration.store()), clock);
-        overlaps = new Overlaps(clock);
+        drill = new RepairPreflight(Runbooks.all(), StoreFindings.disk(configuration.store()), clock);
+        overlaps = new OverlapFinder(clock);
         lineages = lineages(configuration);
     }
 
     /// A store that is missing or cannot be read has a line of its own.
     private static Map<ClusterName, Lineage> lineages(Configuration configuration) {
         try (var journal = OpenStore.forReading(configuration.store())) {
-            var recorded = new Lineages(journal);
+            var recorded = new LineageReader(journal);
             return configuration.clusters().stream()
-                    .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.of(one.inventory())));
+                    .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.read(one.inventory())));
         } catch (JournalException e) {
             LOG.debug("the preflight checks go without the audit record", e);
             return Map.of();
@@ -70,16 +70,16 @@ public final class Drills {
         var cluster = connected.watched(resolver);
         var observer = new Observer(clock);
         var seen = observer.observe(cluster, Purpose.DECISION);
-        looked.put(seen.name(), new Overlaps.Looked(cluster, Overlaps.entry(cluster, seen)));
+        looked.put(seen.name(), new OverlapFinder.ObservedCluster(cluster, OverlapFinder.toEntry(cluster, seen)));
         var details = Set.of(Detail.ALL_STORED_DATA, Detail.VITALS);
         var detailed = observer.observe(cluster, new Purpose.MoreDetails(seen), details)
                 .with(lineage(seen.name()));
-        var planner = new Planning(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
+        var planner = new PlanFactory(Runbooks.all()).forAdvice(cluster, clock, Purpose.Effort.LIGHT);
         var lines = new ArrayList<>(new ClusterWarnings(
                         detailed, new Advisor(planner, detailed).advise().findings())
                 .lines());
         lines.addAll(
-                new DrillFindings(seen).of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
+                new DrillFindings(seen).of(drill.check(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))));
         return lines;
     }
 
@@ -89,11 +89,11 @@ public final class Drills {
                 .flatMap(cluster ->
                         Stream.ofNullable(looked.get(cluster.inventory().name())))
                 .toList();
-        return overlaps.among(all).stream().map(Drills::finding).toList();
+        return overlaps.findPairs(all).stream().map(Drills::finding).toList();
     }
 
-    private static CheckLine finding(Overlaps.Pair pair) {
-        return pair.overlap() instanceof Overlap.Same(var why)
+    private static CheckLine finding(OverlapFinder.Pair pair) {
+        return pair.overlap() instanceof ClusterOverlap.Same(var why)
                 ? CheckLine.fail(
                         "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,
                         "correct the endpoints, or merge both entries into one with the rooms of both")

@@ -6,7 +6,7 @@ import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
+import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
@@ -67,7 +67,7 @@ final class RehearsalStage implements AutoCloseable {
         var people = new Roster(Stream.of("alice", "bob", "carol")
                 .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));
         engine = new Engine(
-                new Parts(
+                new EngineParts(
                         List.of(new Watched(inventory, cluster, cluster)),
                         Runbooks.all(),
                         ApprovalPolicy.defaults(),

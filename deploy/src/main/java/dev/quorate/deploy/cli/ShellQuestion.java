@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.engine.Planning;
-import dev.quorate.core.engine.TypedNames;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
@@ -16,6 +14,8 @@ import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.TargetResolver;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redaction;
@@ -137,7 +137,9 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                         cluster,
                         seen,
                         question.answer(
-                                new TypedNames(cluster.names(), seen).inQuestion(member), seen, planner(cluster)));
+                                new TargetResolver(cluster.names(), seen).resolveForQuestion(member),
+                                seen,
+                                planner(cluster)));
             });
         }
     }
@@ -156,7 +158,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                     told.cluster(),
                     seen,
                     question.followUp(
-                                    new TypedNames(told.cluster().names(), seen).inQuestion(member),
+                                    new TargetResolver(told.cluster().names(), seen).resolveForQuestion(member),
                                     told.seen(),
                                     seen,
                                     planner(told.cluster()))
@@ -167,7 +169,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     }
 
     private Planner planner(Watched cluster) {
-        var planner = new Planning(Runbooks.all()).forAnswer(cluster, clock, question);
+        var planner = new PlanFactory(Runbooks.all()).forAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutReading() : planner;
     }
 

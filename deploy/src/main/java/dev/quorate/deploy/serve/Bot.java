@@ -5,7 +5,7 @@ import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
+import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.network.Blocked;
@@ -91,7 +91,7 @@ final class Bot {
                 .map(cluster -> watched(access, cluster))
                 .toList();
         engine = open(new Engine(
-                new Parts(
+                new EngineParts(
                         clusters,
                         Runbooks.all(),
                         configuration.policy(),
@@ -107,8 +107,8 @@ final class Bot {
         consoles = configuration.chats().console().stream()
                 .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
                 .toList();
-        var dependencies =
-                new Dependencies(kept, configuration.people()::approvers, engine::via, clock, configuration.page());
+        var dependencies = new Dependencies(
+                kept, configuration.people()::approvers, engine::chooseEndpoint, clock, configuration.page());
         services = new ChatConnections(configuration.chats().services(), dependencies).leading(engine);
         services.forEach(this::open);
     }
@@ -236,7 +236,7 @@ final class Bot {
     /// Only logs a failure, because a bot that cannot start would not serve the other clusters either.
     private void warmUp() {
         try {
-            engine.warmUp().forEach(LOG::info);
+            engine.observeAtStart().forEach(LOG::info);
         } catch (RuntimeException e) {
             LOG.error("the first observation of the clusters failed", e);
         } catch (InterruptedException e) {
@@ -285,7 +285,7 @@ final class Bot {
 
     /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.
     boolean stop(Duration within) {
-        var parked = engine.park(within);
+        var parked = engine.parkRuns(within);
         close();
         return parked;
     }

@@ -4,7 +4,7 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.StandbyRelay;
-import dev.quorate.core.engine.StandbyEngine;
+import dev.quorate.core.engine.StandbyConsoleHandler;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -30,7 +30,7 @@ final class ConsoleStandby implements AutoCloseable {
 
     private final ConsoleChat console;
     private final List<String> rooms;
-    private final StandbyEngine engine;
+    private final StandbyConsoleHandler engine;
     private final StandbyRelay relay;
     private final Supplier<Optional<String>> leader;
     private final Thread looking =
@@ -49,7 +49,7 @@ final class ConsoleStandby implements AutoCloseable {
         var grammar = new Grammar(Runbooks.all());
         this.console = wiring.chat(settings, grammar::complete);
         this.rooms = wiring.rooms();
-        this.engine = new StandbyEngine(console, grammar, store.inbox(), leader, configuration.people(), clock);
+        this.engine = new StandbyConsoleHandler(console, grammar, store.inbox(), leader, configuration.people(), clock);
         this.relay = new StandbyRelay(store.outbox(), console.chat(), console::show);
         this.leader = leader;
     }

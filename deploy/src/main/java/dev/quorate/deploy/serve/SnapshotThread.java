@@ -47,7 +47,7 @@ final class SnapshotThread implements AutoCloseable {
         } catch (IOException e) {
             throw new CannotStart(String.valueOf(e.getMessage()), e);
         }
-        snapshotScheduler = engine.keepSnapshots(context -> new SnapshotScheduler(
+        snapshotScheduler = engine.attachSnapshots(context -> new SnapshotScheduler(
                 backups, context, () -> !threads.isShutdown() && leads.getAsBoolean(), clock, threads));
     }
 

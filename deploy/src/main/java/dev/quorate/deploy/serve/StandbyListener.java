@@ -1,11 +1,11 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.core.engine.EndpointChooser;
-import dev.quorate.core.engine.StandbyHandler;
+import dev.quorate.core.engine.StandbyChatHandler;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
+import dev.quorate.core.recording.EndpointChooser;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.Configuration;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /// Receives messages while a bot stands by, and stores them for the leader. They come from this bot's console, or from
 /// a chat that sends to any bot (Slack over HTTP).
 final class StandbyListener implements AutoCloseable {
-    private final StandbyHandler handler;
+    private final StandbyChatHandler handler;
     private final List<ConsoleStandby> consoles;
     private final List<Connection> services;
 
@@ -25,15 +25,15 @@ final class StandbyListener implements AutoCloseable {
     /// - `store`: a standby's view of the shared store
     /// - `leader`: who leads; empty if nobody does
     StandbyListener(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
-        handler = new StandbyHandler(store.inbox(), configuration.people(), clock);
+        handler = new StandbyChatHandler(store.inbox(), configuration.people(), clock);
         consoles = configuration.chats().console().stream()
                 .map(console -> new ConsoleStandby(configuration, console, store, leader, clock))
                 .toList();
         var endpoints = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
                 .toList());
-        var dependencies =
-                new Dependencies(store, configuration.people()::approvers, endpoints::via, clock, configuration.page());
+        var dependencies = new Dependencies(
+                store, configuration.people()::approvers, endpoints::chooseEndpoint, clock, configuration.page());
         services = new ChatConnections(configuration.chats().services(), dependencies).standingBy();
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
+import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.incident.Incident;
@@ -103,14 +103,14 @@ final class StorelessWatch implements AutoCloseable {
         quiets.forEach(new Quiets(new Notebook(store.outbox()), clock)::set);
         var clusters = configuration.clusters().stream().map(this::readOnly).toList();
         var engine = new Engine(
-                new Parts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
+                new EngineParts(clusters, Runbooks.all(), configuration.policy(), configuration.people(), store, clock),
                 configuration.watch().withoutStore(),
                 paging.paging(configuration.page()).withoutHeartbeat());
         opened.push(engine);
         var chats = new ArrayList<ChatPort>();
         consoles.forEach(console -> chats.add(new CriticalOnly(console.chat(), console::tell)));
-        var dependencies =
-                new Dependencies(store, configuration.people()::approvers, engine::via, clock, Optional.empty());
+        var dependencies = new Dependencies(
+                store, configuration.people()::approvers, engine::chooseEndpoint, clock, Optional.empty());
         for (var service : new ChatConnections(configuration.chats().services(), dependencies).leading(engine)) {
             opened.addLast(service);
             if (service.chat() instanceof ChatPort.Queued chat) {

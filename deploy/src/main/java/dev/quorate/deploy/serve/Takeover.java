@@ -1,8 +1,8 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.engine.Continuity;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.journal.Bookmark;
@@ -26,10 +26,10 @@ record Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) implemen
             engine.announce("My record has gone back in time. " + lost.get()
                     + " Later runs and denials are missing from it. I end the plans and runs that are open in"
                     + " it, and change nothing.\nSay `status`, then `diagnose`.");
-            engine.recover(Continuity.WENT_BACK);
+            engine.recover(RecordContinuity.WENT_BACK);
             journal.acceptOlderCopy(clock.now());
         } else {
-            engine.recover(reloads.isHandedOver(journal.end()) ? Continuity.UNBROKEN : Continuity.UNKNOWN);
+            engine.recover(reloads.isHandedOver(journal.end()) ? RecordContinuity.UNBROKEN : RecordContinuity.UNKNOWN);
         }
         journal.follow(bookmark);
         var noticed = journal.acceptedAt();

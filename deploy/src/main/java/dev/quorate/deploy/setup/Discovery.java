@@ -143,7 +143,7 @@ public final class Discovery {
     private EndpointView look(Url url, EtcdAccess access) {
         try (var _ = dialog.waiting("asking " + url);
                 var etcd = new EtcdByGeneration(access, clock)) {
-            return new OwnTimeEtcd(etcd, clock).look(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
+            return new OwnTimeEtcd(etcd, clock).observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }
     }
 

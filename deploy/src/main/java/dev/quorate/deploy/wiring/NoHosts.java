@@ -25,7 +25,7 @@ public record NoHosts(Clock clock) implements HostPort {
     private static final String WHY = "this cluster has no `ssh` in my configuration";
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         return new HostView.Unreached(
                 host,
                 new Evidence(clock.now(), "configuration", Duration.ZERO),

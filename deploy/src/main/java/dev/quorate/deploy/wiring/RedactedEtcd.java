@@ -21,8 +21,8 @@ import java.util.Set;
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
 public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPort {
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
-        return hidden(etcd.look(endpoint, deadline));
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return hidden(etcd.observe(endpoint, deadline));
     }
 
     private EndpointView hidden(EndpointView view) {

@@ -179,7 +179,7 @@ final class CheckupTest {
 
             @Override
             public Duration lostLately() {
-                var _ = held.look(ScriptedPorts.endpoint(1), Duration.ZERO);
+                var _ = held.observe(ScriptedPorts.endpoint(1), Duration.ZERO);
                 return Duration.ofSeconds(20);
             }
 
@@ -238,7 +238,7 @@ final class CheckupTest {
     void an_id_from_before_a_restore_may_stay_pinned_and_is_a_warning_when_it_answers() {
         var watched = ports.watch();
         var views = watched.inventory().endpoints().stream()
-                .map(url -> watched.etcd().look(url, Duration.ofSeconds(1)))
+                .map(url -> watched.etcd().observe(url, Duration.ofSeconds(1)))
                 .toList();
         var answers = new ClusterId(0xcdf8);
         var other = new ClusterId(0xfeed);

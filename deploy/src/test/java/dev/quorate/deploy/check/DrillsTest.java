@@ -360,8 +360,8 @@ final class DrillsTest {
 
     private final class Hosts implements ForwardingHosts {
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-            var view = cluster.look(host, focus, deadline);
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+            var view = cluster.observe(host, focus, deadline);
             if (view instanceof HostView.Reached reached) {
                 view = change.apply(reached);
             }

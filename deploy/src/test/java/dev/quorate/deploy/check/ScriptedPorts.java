@@ -162,13 +162,13 @@ final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         meet();
         return Objects.requireNonNull(endpoints.get(endpoint), endpoint.toString());
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         meet();
         return Objects.requireNonNull(hosts.get(host), host.toString());
     }

@@ -45,7 +45,7 @@ final class CrashAudit {
         var cluster =
                 folder.cluster(new SettableClock(folder.after(SOON, entries))).simulated();
         // A look applies any action that was in flight when the last bot ended.
-        cluster.look(cluster.inventory(List.of()).endpoints().getFirst(), SOON);
+        cluster.observe(cluster.inventory(List.of()).endpoints().getFirst(), SOON);
         record(entries);
         expect(
                 cluster.leastTolerance() >= folder.incident().leastTolerance(),
@@ -91,9 +91,9 @@ final class CrashAudit {
         for (var address : folder.incident().hosts()) {
             var votes = folder.incident().voters().contains(address);
             if (votes) {
-                members(cluster.look(new Url("http", address, 2379), SOON));
+                members(cluster.observe(new Url("http", address, 2379), SOON));
             }
-            switch (cluster.look(new Address(address), Optional.empty(), SOON)) {
+            switch (cluster.observe(new Address(address), Optional.empty(), SOON)) {
                 case HostView.Unreached _ -> wrongs.add(address + " cannot be reached");
                 case HostView.Reached reached -> host(reached, votes);
             }

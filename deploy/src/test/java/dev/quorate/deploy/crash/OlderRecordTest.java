@@ -2,8 +2,8 @@ package dev.quorate.deploy.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.engine.Continuity;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -51,10 +51,10 @@ final class OlderRecordTest {
                 .toList()) {
             var copy = whole.subList(0, (int) last.sequence());
             var before = cluster.acts().size();
-            try (var bot = new Restarted(copy, world, Continuity.UNKNOWN)) {
+            try (var bot = new Restarted(copy, world, RecordContinuity.UNKNOWN)) {
                 bot.orders("retry");
             }
-            try (var bot = new Restarted(copy, world, Continuity.WENT_BACK)) {
+            try (var bot = new Restarted(copy, world, RecordContinuity.WENT_BACK)) {
                 bot.orders("abort");
             }
             // Unmasking a unit that runs changes nothing.
@@ -65,7 +65,7 @@ final class OlderRecordTest {
     }
 
     private List<Entry> finished(Operation operation, KeptCluster cluster) throws InterruptedException {
-        try (var bot = new Restarted(List.of(), cluster, Continuity.UNKNOWN)) {
+        try (var bot = new Restarted(List.of(), cluster, RecordContinuity.UNKNOWN)) {
             bot.says("alice", operation.ask() + " because it is time");
             bot.chat.await(Notice.CardShown.class::isInstance, Await.DEADLINE);
             bot.orders("approve " + bot.run().digest().brief() + " on prod-eu");
@@ -79,7 +79,7 @@ final class OlderRecordTest {
         private final ScriptedChat chat = new ScriptedChat("console");
         private final Engine engine;
 
-        Restarted(List<Entry> record, KeptCluster cluster, Continuity continuity) throws InterruptedException {
+        Restarted(List<Entry> record, KeptCluster cluster, RecordContinuity continuity) throws InterruptedException {
             record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
             engine = RehearsalBot.builder(clock, journal.store())
                     .clusters(List.of(cluster.watched(List.of(ROOM.room()))))

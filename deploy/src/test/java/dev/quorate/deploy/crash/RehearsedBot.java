@@ -87,7 +87,7 @@ final class RehearsedBot {
         vote();
         await("a run at rest", run -> rests(run.state()));
         var state = journal.newest().orElseThrow().state();
-        engine.park(Await.DEADLINE);
+        engine.parkRuns(Await.DEADLINE);
         halts.say("told "
                 + chat.told().stream()
                         .map(told -> told.notice().text())
@@ -125,7 +125,7 @@ final class RehearsedBot {
 
     /// Parks the engine on another thread, as SIGTERM does. Returns once the engine waits for its runs.
     private void park() {
-        var parking = Thread.ofPlatform().daemon().start(() -> engine.park(Await.DEADLINE));
+        var parking = Thread.ofPlatform().daemon().start(() -> engine.parkRuns(Await.DEADLINE));
         Await.until(
                 "an engine that parks", () -> parking.getState() == Thread.State.TIMED_WAITING || !parking.isAlive());
     }

@@ -83,9 +83,13 @@ final class DiscordFixture implements ChatFixture {
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(scene.engine().offers(), scene.engine()::candidates),
+                new DiscordChat.Commands(scene.engine().listCommands(), scene.engine()::suggestValues),
                 new RemoteChat.Dependencies(
-                        scene.store(), _ -> List.of(), scene.engine()::via, new WallClock(), LinkCounter.PAGE));
+                        scene.store(),
+                        _ -> List.of(),
+                        scene.engine()::chooseEndpoint,
+                        new WallClock(),
+                        LinkCounter.PAGE));
     }
 
     private static Map<String, List<String>> bound() {

@@ -65,8 +65,8 @@ final class DiscordStage implements AutoCloseable {
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.offers(), engine::candidates),
-                new RemoteChat.Dependencies(store, _ -> List.of(BOB), engine::via, new WallClock()));
+                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new RemoteChat.Dependencies(store, _ -> List.of(BOB), engine::chooseEndpoint, new WallClock()));
         engine.connect(List.of(chat));
         engine.recover();
         chat.start(decorator.apply(engine));

@@ -143,7 +143,8 @@ public final class Scene implements AutoCloseable {
     /// Waits until every stored incoming message has been processed.
     public void settle() {
         Await.until(
-                "an effect of everything", () -> store.inbox().left(clock.now()).isEmpty());
+                "an effect of everything",
+                () -> store.inbox().unfinished(clock.now()).isEmpty());
     }
 
     public List<RunEvent> events(OpenPlan plan) {

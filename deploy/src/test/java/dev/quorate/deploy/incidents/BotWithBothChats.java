@@ -67,15 +67,15 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
                         new dev.quorate.chat.slack.Settings.Mode.Socket(
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
-                new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
+                new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         discordChat = new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
                         discord.apiUrl(),
                         Optional.of(discord.gatewayUrl()),
                         new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.offers(), engine::candidates),
-                new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
+                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
+                new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         start();
     }
 
@@ -145,7 +145,7 @@ final class BotWithBothChats implements AutoCloseable {
     }
 
     boolean showsWhole(Progress run, boolean atSlack) {
-        return atSlack ? slackChat.showsWhole(run.run()) : discordChat.showsWhole(run.run());
+        return atSlack ? slackChat.showsWholePlan(run.run()) : discordChat.showsWholePlan(run.run());
     }
 
     boolean isAllTold() {

@@ -192,7 +192,7 @@ final class BastionLabTest {
         var login =
                 new SshSettings.Login(bastion, 22, "core", keys, Lab.STATE.resolve("known_hosts"), Optional.empty());
         try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new WallClock())) {
-            return hosts.look(bastion, Optional.empty(), Await.DEADLINE) instanceof HostView.Unreached unreached
+            return hosts.observe(bastion, Optional.empty(), Await.DEADLINE) instanceof HostView.Unreached unreached
                     ? unreached.why()
                     : "";
         }

@@ -123,7 +123,7 @@ final class SshHostsLabTest extends HostContract {
     /// Measured against the least that a command there costs, so that a busy machine is no reason to fail.
     @Test
     void a_warm_look_costs_no_more_than_a_few_commands() {
-        HOSTS.look(host(), Optional.empty(), Await.DEADLINE);
+        HOSTS.observe(host(), Optional.empty(), Await.DEADLINE);
         var least = quickest(() -> act(new Action.RemoveDropIn(host(), unit(), dropIn())));
         var look = quickest(() -> assertThat(look()).isInstanceOf(HostView.Reached.class));
         assertThat(look).isLessThan(least.multipliedBy(4));

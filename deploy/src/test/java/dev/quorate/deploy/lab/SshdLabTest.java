@@ -92,7 +92,7 @@ final class SshdLabTest {
         var known = HOST + " " + key("ed25519");
         try (var hosts = hosts(wrong, known)) {
             for (var looks = 0; looks < 50; looks++) {
-                assertThat(obstacle(hosts.look(HOST, Optional.empty(), Await.DEADLINE)))
+                assertThat(obstacle(hosts.observe(HOST, Optional.empty(), Await.DEADLINE)))
                         .isEqualTo(Obstacle.LOGIN);
             }
         }
@@ -111,7 +111,7 @@ final class SshdLabTest {
             Await.untilAfter(
                     Duration.ofMinutes(1),
                     "a host that lets us in again",
-                    () -> hosts.look(HOST, Optional.empty(), Await.DEADLINE) instanceof HostView.Reached);
+                    () -> hosts.observe(HOST, Optional.empty(), Await.DEADLINE) instanceof HostView.Reached);
         }
     }
 
@@ -130,7 +130,7 @@ final class SshdLabTest {
                     .isInstanceOf(Outcome.Done.class);
             Await.until(
                     "a running etcd",
-                    () -> hosts.look(HOST, Optional.empty(), Await.DEADLINE)
+                    () -> hosts.observe(HOST, Optional.empty(), Await.DEADLINE)
                             .unit()
                             .filter(HostView.UnitFacts::running)
                             .isPresent());
@@ -146,7 +146,7 @@ final class SshdLabTest {
 
     private HostView look(Path userKey, String known) throws IOException {
         try (var hosts = hosts(userKey, known)) {
-            return hosts.look(HOST, Optional.empty(), Await.DEADLINE);
+            return hosts.observe(HOST, Optional.empty(), Await.DEADLINE);
         }
     }
 

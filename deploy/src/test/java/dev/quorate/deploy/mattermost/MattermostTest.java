@@ -41,7 +41,7 @@ class MattermostTest {
             new RemoteChat.Dependencies(
                     scene.store(),
                     _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
-                    scene.engine()::via,
+                    scene.engine()::chooseEndpoint,
                     new WallClock(),
                     LinkCounter.PAGE));
 

@@ -43,7 +43,7 @@ final class FirstLookTest {
 
     private record BreakingHosts(HostPort hosts) implements ForwardingHosts {
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
             throw new IllegalArgumentException("nobody had thought of this answer");
         }
     }

@@ -70,7 +70,7 @@ abstract class KeeperStories {
         Files.createDirectories(home.resolve("second"));
         bot("store");
         // The first call loads gRPC, which on a busy machine takes longer than the schedule waits.
-        var _ = port.look(etcd.url(), Await.DEADLINE);
+        var _ = port.observe(etcd.url(), Await.DEADLINE);
     }
 
     @AfterEach

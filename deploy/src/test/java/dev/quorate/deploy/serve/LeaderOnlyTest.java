@@ -78,10 +78,10 @@ final class LeaderOnlyTest {
     @Test
     void looking_is_free() {
         leads.set(false);
-        assertThat(etcd.look(ENDPOINT, DEADLINE)).isEqualTo(cluster.look(ENDPOINT, DEADLINE));
+        assertThat(etcd.observe(ENDPOINT, DEADLINE)).isEqualTo(cluster.observe(ENDPOINT, DEADLINE));
         assertThat(etcd.snapshots()).isEqualTo(cluster.snapshots());
-        assertThat(hosts.look(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE))
-                .isEqualTo(cluster.look(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE));
+        assertThat(hosts.observe(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE))
+                .isEqualTo(cluster.observe(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE));
         cluster.kill(2);
         assertThat(hosts.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE))
                 .isEqualTo(cluster.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE));

@@ -131,7 +131,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         assertThat(Findings.detect(new ClusterState(
                                 PROD,
                                 clock.now(),
-                                List.of(port.look(etcd.url(), Await.DEADLINE)),
+                                List.of(port.observe(etcd.url(), Await.DEADLINE)),
                                 List.of(),
                                 port.snapshots())
                         .with(snapshotScheduler.scheduleState(PROD))))

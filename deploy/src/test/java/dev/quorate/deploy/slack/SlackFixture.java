@@ -55,7 +55,7 @@ final class SlackFixture implements ChatFixture {
                 new RemoteChat.Dependencies(
                         scene.store(),
                         _ -> List.copyOf(called),
-                        scene.engine()::via,
+                        scene.engine()::chooseEndpoint,
                         new WallClock(),
                         LinkCounter.PAGE));
         scene.connect(chat);
@@ -172,7 +172,7 @@ final class SlackFixture implements ChatFixture {
 
     /// Waits until the bot also knows that the whole plan is shown.
     void awaitWhole(OpenPlan plan) {
-        Await.until("all of " + plan.brief(), () -> chat.showsWhole(plan.run()));
+        Await.until("all of " + plan.brief(), () -> chat.showsWholePlan(plan.run()));
     }
 
     /// Revokes the bot's token for sockets, and waits until the bot notices.

@@ -189,7 +189,7 @@ final class SlackStoryTest {
                         new RemoteChat.Dependencies(
                                 new MemoryJournal().store(),
                                 _ -> List.of(),
-                                stage.scene().engine()::via,
+                                stage.scene().engine()::chooseEndpoint,
                                 new WallClock()))) {
             other.channel(ROOM, bob.id());
             chat.start(

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.engine.Lineages;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Outbox;
+import dev.quorate.core.recording.LineageReader;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.journal.SqlJournal;
@@ -72,7 +72,7 @@ final class ReleasedRestoresTest {
         var restored = ReleasedStore.newest(journal, cluster).request().plan().clusterId();
         var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
 
-        var lineage = new Lineages(journal).of(pinned);
+        var lineage = new LineageReader(journal).read(pinned);
 
         assertThat(lineage.had()).containsExactly(FIRST, restored);
         assertThat(lineage.accepts(restored)).isTrue();

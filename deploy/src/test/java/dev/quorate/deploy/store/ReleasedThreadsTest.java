@@ -178,7 +178,7 @@ final class ReleasedThreadsTest {
     }
 
     private RemoteChat.Dependencies needs(Store store, Engine engine) {
-        return new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, wall);
+        return new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, wall);
     }
 
     private FakeSlack slack() throws IOException, InterruptedException {
@@ -214,7 +214,7 @@ final class ReleasedThreadsTest {
         return new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
                         discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(engine.offers(), engine::candidates),
+                new DiscordChat.Commands(engine.listCommands(), engine::suggestValues),
                 dependencies);
     }
 

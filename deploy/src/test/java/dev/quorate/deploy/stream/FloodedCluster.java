@@ -60,14 +60,14 @@ final class FloodedCluster implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         return follows.get() && heard.get() < lines
                 ? new EndpointView.Silent(
                         endpoint,
                         new Evidence(Instant.now(), endpoint.toString(), Duration.ZERO),
                         EndpointView.Silence.TIMEOUT,
                         "it does not answer")
-                : cluster.look(endpoint, deadline);
+                : cluster.observe(endpoint, deadline);
     }
 
     @Override

@@ -57,7 +57,8 @@ final class StreamingBot {
                 .build();
         var settings = new Settings(
                 api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        slack = new SlackChat(settings, new RemoteChat.Dependencies(store, _ -> List.of(), engine::via, clock));
+        slack = new SlackChat(
+                settings, new RemoteChat.Dependencies(store, _ -> List.of(), engine::chooseEndpoint, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), slack));
     }
 

@@ -58,7 +58,7 @@ final class NothingSecretTest {
         var deadline = Duration.ofSeconds(1);
         var call = new EtcdCall.Save("a.db");
         assertThat(List.of(
-                        etcd.look(ENDPOINT, deadline).toString(),
+                        etcd.observe(ENDPOINT, deadline).toString(),
                         etcd.call(call, ENDPOINT, deadline).toString()))
                 .noneMatch(text -> text.contains("hunter2") || text.contains("root:pw"));
     }
@@ -90,7 +90,7 @@ final class NothingSecretTest {
     /// An etcd that leaks a secret in every response.
     private record Talkative(String words) implements ForwardingEtcd {
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
+        public EndpointView observe(Url endpoint, Duration deadline) {
             return new EndpointView.Silent(
                     endpoint, new Evidence(Instant.EPOCH, "x", Duration.ZERO), Silence.OTHER, words);
         }

@@ -77,7 +77,7 @@ final class DeliveriesTest {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
-            inbox(room).keep(ask, room.clock.now());
+            inbox(room).add(ask, room.clock.now());
             room.returns();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(ask.place()))
                             .text())
@@ -90,8 +90,8 @@ final class DeliveriesTest {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", "replace member 10.0.1.2", Manner.ADDRESSED);
             room.dies();
-            inbox(room).keep(ask, room.clock.now());
-            inbox(room).begin(ask);
+            inbox(room).add(ask, room.clock.now());
+            inbox(room).claim(ask);
             room.returns();
             room.awaitEmptyInbox();
             assertThat(room.texts())
@@ -110,9 +110,9 @@ final class DeliveriesTest {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
-            inbox(room).keep(ask, room.clock.now());
-            inbox(room).begin(ask);
-            inbox(room).done(ask);
+            inbox(room).add(ask, room.clock.now());
+            inbox(room).claim(ask);
+            inbox(room).markDone(ask);
             room.returns();
             room.hears(ask);
             assertThat(room.reply("alice", "help whoami").text()).contains("your name and groups");
@@ -133,7 +133,7 @@ final class DeliveriesTest {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
-            inbox(room).keep(ask, room.clock.now());
+            inbox(room).add(ask, room.clock.now());
             room.clock.advance(Duration.ofDays(8));
             room.returns();
             room.reply("alice", "help whoami");
@@ -145,7 +145,7 @@ final class DeliveriesTest {
     void what_another_bot_kept_is_answered_once_however_often_it_is_looked_for() throws Exception {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
-            inbox(room).keep(ask, room.clock.now());
+            inbox(room).add(ask, room.clock.now());
             room.looksForWhatOthersKept();
             room.looksForWhatOthersKept();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(ask.place()))
@@ -222,17 +222,17 @@ final class DeliveriesTest {
     /// An inbox on a full disk.
     private static final class FullInbox implements Inbox {
         @Override
-        public boolean keep(Incoming incoming, Instant at) {
+        public boolean add(Incoming incoming, Instant at) {
             throw new JournalException("the disk is full");
         }
 
         @Override
-        public boolean begin(Incoming incoming) {
+        public boolean claim(Incoming incoming) {
             return false;
         }
 
         @Override
-        public void done(Incoming incoming) {}
+        public void markDone(Incoming incoming) {}
 
         @Override
         public List<Incoming> kept() {
@@ -240,7 +240,7 @@ final class DeliveriesTest {
         }
 
         @Override
-        public List<Left> left(Instant now) {
+        public List<Left> unfinished(Instant now) {
             return List.of();
         }
     }

@@ -49,9 +49,9 @@ final class LateOrdersTest {
         try (var room = stopped()) {
             var resume = room.said("carol", "resume", Manner.ADDRESSED);
             room.dies();
-            room.journal.store().inbox().keep(resume, room.clock.now());
+            room.journal.store().inbox().add(resume, room.clock.now());
             var stop = room.said("carol", "stop", Manner.ADDRESSED);
-            room.journal.store().inbox().keep(stop, room.clock.now());
+            room.journal.store().inbox().add(stop, room.clock.now());
             room.returns();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
                             .text())
@@ -72,7 +72,7 @@ final class LateOrdersTest {
             room.awaitEmptyInbox();
             var denial = room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED);
             room.dies();
-            room.journal.store().inbox().keep(denial, room.clock.now());
+            room.journal.store().inbox().add(denial, room.clock.now());
             room.doubts = (_, _) -> {
                 room.looksForWhatOthersKept();
                 return Optional.empty();
@@ -90,18 +90,18 @@ final class LateOrdersTest {
     /// Counts the reads of messages that other bots have stored.
     private record Watched(Inbox inbox, AtomicInteger looks) implements Inbox {
         @Override
-        public boolean keep(Incoming incoming, Instant at) {
-            return inbox.keep(incoming, at);
+        public boolean add(Incoming incoming, Instant at) {
+            return inbox.add(incoming, at);
         }
 
         @Override
-        public boolean begin(Incoming incoming) {
-            return inbox.begin(incoming);
+        public boolean claim(Incoming incoming) {
+            return inbox.claim(incoming);
         }
 
         @Override
-        public void done(Incoming incoming) {
-            inbox.done(incoming);
+        public void markDone(Incoming incoming) {
+            inbox.markDone(incoming);
         }
 
         @Override
@@ -111,8 +111,8 @@ final class LateOrdersTest {
         }
 
         @Override
-        public List<Left> left(Instant now) {
-            return inbox.left(now);
+        public List<Left> unfinished(Instant now) {
+            return inbox.unfinished(now);
         }
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.engine.Continuity;
+import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
@@ -46,7 +46,7 @@ final class OldVotesTest {
             approvedByOneOfTwo(room);
             room.dies();
 
-            room.returns(Continuity.WENT_BACK);
+            room.returns(RecordContinuity.WENT_BACK);
 
             var shown = room.await(
                     entry -> entry.notice() instanceof Notice.CardShown(var card) && card.state() == RunState.VOID);
@@ -74,7 +74,7 @@ final class OldVotesTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.dies();
-            room.journal.store().inbox().keep(room.said("bob", "approve " + plan, Manner.ADDRESSED), room.clock.now());
+            room.journal.store().inbox().add(room.said("bob", "approve " + plan, Manner.ADDRESSED), room.clock.now());
 
             room.returns();
 

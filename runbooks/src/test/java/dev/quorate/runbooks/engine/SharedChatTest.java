@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.StandbyEngine;
+import dev.quorate.core.engine.StandbyConsoleHandler;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
@@ -42,8 +42,8 @@ final class SharedChatTest {
     private final StandbyRelay relay =
             new StandbyRelay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
     private Optional<String> leader = Optional.of("ada");
-    private final StandbyEngine standby =
-            new StandbyEngine(there, new Grammar(Runbooks.all()), store.inbox(), () -> leader, people, clock);
+    private final StandbyConsoleHandler standby =
+            new StandbyConsoleHandler(there, new Grammar(Runbooks.all()), store.inbox(), () -> leader, people, clock);
     private Engine leading;
 
     @BeforeEach
@@ -78,7 +78,7 @@ final class SharedChatTest {
         here.await(
                 notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE,
                 Await.DEADLINE);
-        leading.park(Await.DEADLINE);
+        leading.parkRuns(Await.DEADLINE);
         relay.showNewEntries();
         assertThat(there.told()).containsExactlyInAnyOrderElementsOf(here.told());
         assertThat(there.told())
@@ -86,7 +86,7 @@ final class SharedChatTest {
                 .isEqualTo(here.told().stream()
                         .filter(told -> told.notice() instanceof Notice.CardShown)
                         .toList());
-        assertThat(store.inbox().left(clock.now())).isEmpty();
+        assertThat(store.inbox().unfinished(clock.now())).isEmpty();
     }
 
     /// A vote belongs to the person, whichever bot received it.
@@ -123,7 +123,7 @@ final class SharedChatTest {
                             "I did nothing. The active bot stopped before it handled `replace member 10.0.1.2 because"
                                     + " its disk died`.");
         });
-        assertThat(store.inbox().left(clock.now())).isEmpty();
+        assertThat(store.inbox().unfinished(clock.now())).isEmpty();
         assertThat(store.journal().runs()).isEmpty();
     }
 
@@ -166,7 +166,7 @@ final class SharedChatTest {
     void what_was_begun_when_the_leader_died_is_said_to_be_broken() {
         leading.close();
         says("alice", "status", "t1");
-        store.inbox().begin(store.inbox().kept().getFirst());
+        store.inbox().claim(store.inbox().kept().getFirst());
         leading = opened();
         relay.showNewEntries();
         assertThat(there.told())

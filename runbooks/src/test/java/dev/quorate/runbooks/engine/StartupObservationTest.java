@@ -45,7 +45,7 @@ final class StartupObservationTest {
                 .toList();
         var store = new MemoryJournal().store();
         try (var engine = RehearsalBot.builder(clock, store).clusters(clusters).build()) {
-            assertThat(engine.warmUp()).hasSize(4);
+            assertThat(engine.observeAtStart()).hasSize(4);
         }
         assertThat(together.isBroken()).isFalse();
     }
@@ -68,7 +68,7 @@ final class StartupObservationTest {
         try (var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
                 .clusters(clusters)
                 .build()) {
-            assertThat(engine.warmUp()).hasSize(count).allMatch(line -> line.contains(" is healthy"));
+            assertThat(engine.observeAtStart()).hasSize(count).allMatch(line -> line.contains(" is healthy"));
         }
     }
 
@@ -90,8 +90,8 @@ final class StartupObservationTest {
 
     private record Slow(EtcdPort etcd, UnaryOperator<EndpointView> delay) implements ForwardingEtcd {
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return delay.apply(etcd.look(endpoint, deadline));
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            return delay.apply(etcd.observe(endpoint, deadline));
         }
     }
 }

@@ -74,8 +74,8 @@ final class StopsTest {
         try (var room = new OutboxBot()) {
             var plan = parked(room);
             var inbox = room.journal.store().inbox();
-            inbox.keep(room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED), room.clock.now());
-            inbox.keep(room.said("bob", "stop", Manner.ADDRESSED), room.clock.now());
+            inbox.add(room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED), room.clock.now());
+            inbox.add(room.said("bob", "stop", Manner.ADDRESSED), room.clock.now());
             var slow = new CountDownLatch(1);
             room.doubts = (who, _) -> {
                 if (who.equals("carol")) {
@@ -97,8 +97,8 @@ final class StopsTest {
             parked(room);
             var inbox = room.journal.store().inbox();
             var stop = room.said("bob", "stop", Manner.ADDRESSED);
-            inbox.keep(stop, room.clock.now());
-            inbox.begin(stop);
+            inbox.add(stop, room.clock.now());
+            inbox.claim(stop);
             room.returns();
             room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                     && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()));

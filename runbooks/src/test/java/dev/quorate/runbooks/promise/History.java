@@ -299,7 +299,7 @@ final class History implements AutoCloseable {
     }
 
     private void ends() {
-        if (!engine.park(Await.DEADLINE)) {
+        if (!engine.parkRuns(Await.DEADLINE)) {
             throw new IllegalStateException("it does not end");
         }
         engine.close();
@@ -345,7 +345,7 @@ final class History implements AutoCloseable {
             var who = oneOf(HUMANS);
             hears(run, who, "unix", false, false, true);
             var stop = handle(who, "unix", false, "stop " + brief(run));
-            await(() -> store.inbox().left(machines.clock(machine).now()).stream()
+            await(() -> store.inbox().unfinished(machines.clock(machine).now()).stream()
                     .noneMatch(left -> left.incoming().equals(stop)));
         }
         // By this point, a machine that had lost the time has it again.
@@ -354,7 +354,7 @@ final class History implements AutoCloseable {
             note("the bot goes down");
             down = true;
             // Must return immediately, because the run is waiting for this call.
-            var _ = engine.park(Duration.ZERO);
+            var _ = engine.parkRuns(Duration.ZERO);
         }
         return is(0.15) ? Optional.of(new Outcome.Refused("the disk is full")) : Optional.empty();
     }
@@ -414,7 +414,7 @@ final class History implements AutoCloseable {
     }
 
     private void settles() {
-        await(() -> store.inbox().left(machines.clock(machine).now()).isEmpty()
+        await(() -> store.inbox().unfinished(machines.clock(machine).now()).isEmpty()
                 && journal.openRuns().stream().noneMatch(run -> progress(run).state() == RunState.RUNNING));
         if (down) {
             down = false;

@@ -24,7 +24,7 @@ final class LossyChat implements ChatPort.Queued {
     }
 
     @Override
-    public void collect() {}
+    public void wakeSender() {}
 
     void shows(RunId run) {
         shown.add(run);
@@ -36,7 +36,7 @@ final class LossyChat implements ChatPort.Queued {
     }
 
     @Override
-    public boolean showsWhole(RunId run) {
+    public boolean showsWholePlan(RunId run) {
         return shown.contains(run);
     }
 

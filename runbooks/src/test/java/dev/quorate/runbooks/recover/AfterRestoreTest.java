@@ -52,11 +52,11 @@ class AfterRestoreTest {
     }
 
     private static EndpointView.Status status(RehearsalBot bot, int host) {
-        return ((EndpointView.Answered) bot.cluster.look(new Url("http", "10.0.1." + host, 2379), SOON)).status();
+        return ((EndpointView.Answered) bot.cluster.observe(new Url("http", "10.0.1." + host, 2379), SOON)).status();
     }
 
     private static HostView host(RehearsalBot bot, int number) {
-        return bot.cluster.look(new Address("10.0.1." + number), Optional.empty(), SOON);
+        return bot.cluster.observe(new Address("10.0.1." + number), Optional.empty(), SOON);
     }
 
     private static void pins(RehearsalBot bot, ClusterId id) {

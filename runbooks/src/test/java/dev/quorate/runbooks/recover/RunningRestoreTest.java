@@ -51,7 +51,7 @@ class RunningRestoreTest {
     }
 
     private Optional<EndpointView.Status> serving(int host) {
-        return bot.cluster.look(new Url("http", "10.0.1." + host, 2379), Duration.ofSeconds(1))
+        return bot.cluster.observe(new Url("http", "10.0.1." + host, 2379), Duration.ofSeconds(1))
                         instanceof EndpointView.Answered(_, _, var status, EndpointView.Current _)
                 ? Optional.of(status)
                 : Optional.empty();
@@ -196,7 +196,7 @@ class RunningRestoreTest {
         aborts();
         bot.clock.pause(Duration.ofMinutes(1));
 
-        var third = (EndpointView.Answered) bot.cluster.look(Scene.client(3), Duration.ofSeconds(1));
+        var third = (EndpointView.Answered) bot.cluster.observe(Scene.client(3), Duration.ofSeconds(1));
         var _ = bot.cluster.call(
                 new EtcdCall.Remove(third.status().memberId()), Scene.client(1), Duration.ofSeconds(1));
 

@@ -133,7 +133,7 @@ class SurvivorWithoutVoteTest {
 
     private static EndpointView.Status status(RehearsalBot bot, int number) {
         var endpoint = bot.cluster.inventory(List.of()).endpoints().get(number - 1);
-        return ((EndpointView.Answered) bot.cluster.look(endpoint, Duration.ofSeconds(1))).status();
+        return ((EndpointView.Answered) bot.cluster.observe(endpoint, Duration.ofSeconds(1))).status();
     }
 
     private static long revisionOnDisk(RehearsalBot bot) {

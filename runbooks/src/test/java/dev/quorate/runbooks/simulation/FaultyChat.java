@@ -48,7 +48,7 @@ final class FaultyChat implements ChatPort.Queued {
     }
 
     @Override
-    public void collect() {
+    public void wakeSender() {
         if (!coming) {
             coming = true;
             world.time.in(world.odds.seconds(0, 2), this::fetch);
@@ -63,14 +63,14 @@ final class FaultyChat implements ChatPort.Queued {
     private void fetch() {
         coming = false;
         if (world.time.elapsed().compareTo(awayUntil) < 0) {
-            collect();
+            wakeSender();
             return;
         }
         for (var outboxEntry : world.memory.outbox().pending(name, 0, 20)) {
             show(outboxEntry);
         }
         if (!world.memory.outbox().pending(name, 0, 1).isEmpty()) {
-            collect();
+            wakeSender();
         }
     }
 
@@ -131,7 +131,7 @@ final class FaultyChat implements ChatPort.Queued {
     }
 
     @Override
-    public boolean showsWhole(RunId run) {
+    public boolean showsWholePlan(RunId run) {
         return cards.contains(run);
     }
 

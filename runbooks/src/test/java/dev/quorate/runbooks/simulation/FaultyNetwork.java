@@ -39,7 +39,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     static final String CUT = "no answer: the network is cut";
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         process.breathe();
         process.takes(world.latencies.look());
         world.checker.looked(endpoint);
@@ -49,7 +49,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
                         new Evidence(world.time.wall(), endpoint.toString(), deadline),
                         EndpointView.Silence.TIMEOUT,
                         CUT)
-                : world.cluster.look(endpoint, deadline);
+                : world.cluster.observe(endpoint, deadline);
     }
 
     @Override
@@ -113,7 +113,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         process.breathe();
         process.takes(world.latencies.look());
         return world.isCutOff(host)
@@ -123,7 +123,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
                         HostView.Obstacle.UNREACHABLE,
                         CUT,
                         "Mend the network.")
-                : world.cluster.look(host, focus, deadline);
+                : world.cluster.observe(host, focus, deadline);
     }
 
     @Override
@@ -214,7 +214,7 @@ record FaultyNetwork(World world, SimulatedProcess process) implements Forwardin
                                 "actAndLook",
                                 action.host(),
                                 Optional.empty(),
-                                () -> Optional.of(world.cluster.look(action.host(), Optional.of(focus), deadline)))
+                                () -> Optional.of(world.cluster.observe(action.host(), Optional.of(focus), deadline)))
                         : Optional.empty());
     }
 

@@ -80,19 +80,19 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
     }
 
     @Override
-    public boolean keep(Incoming incoming, Instant at) {
-        return written(() -> world.memory.inbox().keep(incoming, at));
+    public boolean add(Incoming incoming, Instant at) {
+        return written(() -> world.memory.inbox().add(incoming, at));
     }
 
     @Override
-    public boolean begin(Incoming incoming) {
-        return written(() -> world.memory.inbox().begin(incoming));
+    public boolean claim(Incoming incoming) {
+        return written(() -> world.memory.inbox().claim(incoming));
     }
 
     @Override
-    public void done(Incoming incoming) {
+    public void markDone(Incoming incoming) {
         var _ = written(() -> {
-            world.memory.inbox().done(incoming);
+            world.memory.inbox().markDone(incoming);
             return true;
         });
     }
@@ -103,7 +103,7 @@ record FaultyStore(World world, SimulatedProcess process) implements Journal, In
     }
 
     @Override
-    public List<Left> left(Instant now) {
-        return world.memory.inbox().left(now);
+    public List<Left> unfinished(Instant now) {
+        return world.memory.inbox().unfinished(now);
     }
 }

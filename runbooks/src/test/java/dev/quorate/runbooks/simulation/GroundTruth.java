@@ -103,7 +103,7 @@ final class GroundTruth {
     }
 
     private Optional<Boot> boot(Address host) {
-        if (world.cluster.look(host, Optional.empty(), Duration.ofSeconds(5)) instanceof HostView.Reached reached) {
+        if (world.cluster.observe(host, Optional.empty(), Duration.ofSeconds(5)) instanceof HostView.Reached reached) {
             var id = reached.facts().bootId();
             return Optional.of(boots.compute(
                     host, (_, known) -> known != null && known.id().equals(id) ? known : new Boot(id, struck)));
@@ -183,9 +183,11 @@ final class GroundTruth {
         return new ClusterState(
                 inventory.name(),
                 world.time.wall(),
-                endpoints.stream().map(url -> world.cluster.look(url, deadline)).toList(),
+                endpoints.stream()
+                        .map(url -> world.cluster.observe(url, deadline))
+                        .toList(),
                 inventory.hosts().stream()
-                        .map(host -> world.cluster.look(
+                        .map(host -> world.cluster.observe(
                                 host,
                                 run.request().plan().focus().stream()
                                         .filter(one -> one.address().equals(host))

@@ -83,7 +83,7 @@ final class InvariantChecker {
 
     private boolean holds() {
         return Stream.concat(world.endpoints().stream(), world.truth.newMembers().stream())
-                .anyMatch(url -> world.cluster.look(url, Duration.ofSeconds(2)) instanceof EndpointView.Answered told
+                .anyMatch(url -> world.cluster.observe(url, Duration.ofSeconds(2)) instanceof EndpointView.Answered told
                         && told.reading() instanceof EndpointView.Current);
     }
 

@@ -151,7 +151,7 @@ final class MessageAudit {
     }
 
     void ended() {
-        var left = world.memory.inbox().left(world.time.wall());
+        var left = world.memory.inbox().unfinished(world.time.wall());
         if (!left.isEmpty()) {
             throw new InvariantViolation("taken and never answered: " + left);
         }

@@ -202,7 +202,7 @@ final class World {
         note("the bot is told to stop");
         var late = time.elapsed().plus(GRACE).plusSeconds(1);
         process.handle("stop", engine -> {
-            var _ = unlessTheStoreFails(() -> engine.park(GRACE));
+            var _ = unlessTheStoreFails(() -> engine.parkRuns(GRACE));
             keeps(() -> {
                 if (time.elapsed().compareTo(late) > 0) {
                     throw new InvariantViolation("a stop took until " + time.elapsed());
@@ -225,7 +225,7 @@ final class World {
         broughtBackSoon = false;
         note("the bot begins");
         process = begun();
-        posts.values().forEach(FaultyChat::collect);
+        posts.values().forEach(FaultyChat::wakeSender);
     }
 
     @Nullable

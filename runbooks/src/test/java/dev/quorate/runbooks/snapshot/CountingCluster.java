@@ -68,7 +68,7 @@ final class CountingCluster implements SnapshotReader, ForwardingEtcdReader, Res
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         var view = scene.answered().get(ENDPOINTS.indexOf(endpoint));
         var was = view.status();
         return down.contains(endpoint)

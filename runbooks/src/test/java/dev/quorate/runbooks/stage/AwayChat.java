@@ -26,12 +26,12 @@ public class AwayChat implements ChatPort.Queued {
     }
 
     @Override
-    public void collect() {
+    public void wakeSender() {
         // Tests read the outbox themselves.
     }
 
     @Override
-    public boolean showsWhole(RunId run) {
+    public boolean showsWholePlan(RunId run) {
         return hasShownPlans;
     }
 }

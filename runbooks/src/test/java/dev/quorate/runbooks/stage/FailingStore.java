@@ -182,18 +182,18 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public boolean keep(Incoming incoming, Instant at) {
-        return write(false, () -> store.inbox().keep(incoming, at));
+    public boolean add(Incoming incoming, Instant at) {
+        return write(false, () -> store.inbox().add(incoming, at));
     }
 
     @Override
-    public boolean begin(Incoming incoming) {
-        return write(false, () -> store.inbox().begin(incoming));
+    public boolean claim(Incoming incoming) {
+        return write(false, () -> store.inbox().claim(incoming));
     }
 
     @Override
-    public void done(Incoming incoming) {
-        write(() -> store.inbox().done(incoming));
+    public void markDone(Incoming incoming) {
+        write(() -> store.inbox().markDone(incoming));
     }
 
     @Override
@@ -202,8 +202,8 @@ public final class FailingStore implements Journal, Outbox, Inbox, IncidentJourn
     }
 
     @Override
-    public List<Left> left(Instant now) {
-        return store.inbox().left(now);
+    public List<Left> unfinished(Instant now) {
+        return store.inbox().unfinished(now);
     }
 
     @Override

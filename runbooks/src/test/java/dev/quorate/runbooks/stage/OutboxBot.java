@@ -2,7 +2,7 @@ package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.engine.Continuity;
+import dev.quorate.core.intake.RecordContinuity;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -93,14 +93,14 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
 
     /// Shuts down cleanly, and waits until no run is executing.
     public void parks() {
-        engine().park(Await.DEADLINE);
+        engine().parkRuns(Await.DEADLINE);
     }
 
     public void returns() {
-        returns(Continuity.UNKNOWN);
+        returns(RecordContinuity.UNKNOWN);
     }
 
-    public void returns(Continuity continuity) {
+    public void returns(RecordContinuity continuity) {
         configuration.rule(rule);
         connect();
         dead = false;
@@ -118,12 +118,12 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
     }
 
     @Override
-    public void collect() {
+    public void wakeSender() {
         // Tests read the outbox themselves.
     }
 
     @Override
-    public boolean showsWhole(RunId run) {
+    public boolean showsWholePlan(RunId run) {
         return showsWhole;
     }
 
@@ -186,7 +186,7 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
     }
 
     private boolean isDone(Incoming incoming) {
-        return store.inbox().left(clock.now()).stream()
+        return store.inbox().unfinished(clock.now()).stream()
                 .noneMatch(left -> left.incoming().place().equals(incoming.place()));
     }
 
@@ -233,9 +233,11 @@ public final class OutboxBot extends RehearsalBot implements ChatPort.Queued, Pe
     /// Waits until the engine is done with every message.
     public void awaitEmptyInbox() {
         try {
-            Await.until("an empty inbox", () -> store.inbox().left(clock.now()).isEmpty());
+            Await.until(
+                    "an empty inbox",
+                    () -> store.inbox().unfinished(clock.now()).isEmpty());
         } catch (AssertionError e) {
-            throw new AssertionError("still to be done: " + store.inbox().left(clock.now()), e);
+            throw new AssertionError("still to be done: " + store.inbox().unfinished(clock.now()), e);
         }
     }
 

@@ -112,12 +112,12 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         var late = later.get("look");
         if (late != null && late.looks().decrementAndGet() == 0) {
             meddle(late.effect());
         }
-        var view = lagging(cluster.look(endpoint, deadline));
+        var view = lagging(cluster.observe(endpoint, deadline));
         if (view instanceof EndpointView.Answered answered && denies.test(answered)) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "permission denied");
         }
@@ -176,9 +176,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
         visits.incrementAndGet();
-        var view = cluster.look(host, focus, deadline);
+        var view = cluster.observe(host, focus, deadline);
         return database.map(large -> large.seen(view)).orElse(view);
     }
 

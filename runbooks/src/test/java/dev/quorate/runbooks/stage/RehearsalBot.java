@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.engine.RateLimit;
+import dev.quorate.core.engine.EngineParts;
+import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
@@ -219,7 +219,9 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         /// Returns an engine that has no chats yet, and has not recovered.
         public Engine build() {
             return new Engine(
-                    new Parts(clusters, runbooks, policy, people, store, witness, clock, rateLimit), watch, paging);
+                    new EngineParts(clusters, runbooks, policy, people, store, witness, clock, rateLimit),
+                    watch,
+                    paging);
         }
     }
 

@@ -58,7 +58,7 @@ public final class ThreeChatBot extends RehearsalBot {
         }
 
         @Override
-        public void collect() {
+        public void wakeSender() {
             if (broken.contains(chat())) {
                 throw new IllegalStateException(chat() + " is broken");
             }

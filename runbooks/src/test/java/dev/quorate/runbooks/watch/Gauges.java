@@ -60,14 +60,14 @@ final class Gauges implements ForwardingEtcd {
     }
 
     @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    public EndpointView observe(Url endpoint, Duration deadline) {
         onCloserLook.run();
         return glance(endpoint, deadline);
     }
 
     @Override
     public EndpointView glance(Url endpoint, Duration deadline) {
-        var view = cluster.look(endpoint, deadline);
+        var view = cluster.observe(endpoint, deadline);
         if (denies && view instanceof EndpointView.Answered) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
         }

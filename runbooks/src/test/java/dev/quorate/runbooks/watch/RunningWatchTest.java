@@ -76,14 +76,14 @@ final class RunningWatchTest {
         }
 
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
             hostsAsked.countDown();
             try {
                 hostsAnswer.await();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
-            return cluster.look(host, focus, deadline);
+            return cluster.observe(host, focus, deadline);
         }
     }
 

@@ -137,7 +137,7 @@ final class SnapshotWatchTest {
     }
 
     private void compared(boolean differs) {
-        var status = ((EndpointView.Answered) cluster.look(Scene.client(2), Duration.ofSeconds(1))).status();
+        var status = ((EndpointView.Answered) cluster.observe(Scene.client(2), Duration.ofSeconds(1))).status();
         var agreement =
                 differs ? new MemberAgreement(2, 3, List.of(status.memberId())) : new MemberAgreement(3, 3, List.of());
         var snapshot = new Snapshot(clock.now(), "a.db", 1, "", 1)

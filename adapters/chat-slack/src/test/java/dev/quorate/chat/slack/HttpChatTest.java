@@ -46,7 +46,7 @@ final class HttpChatTest {
                 chat.start(
                         said -> {
                             store.outbox().put(Instant.now(), List.of(answer(said)));
-                            chat.collect();
+                            chat.wakeSender();
                         },
                         Menus.NONE);
                 Await.until(

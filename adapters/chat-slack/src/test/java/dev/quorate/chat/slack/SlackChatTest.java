@@ -161,7 +161,7 @@ final class SlackChatTest {
                 .map(notice -> new Outgoing(progress.place(), notice))
                 .toList();
         store.journal().append(RUN, entries.size() - 1L, now, event, _ -> outgoing);
-        chat.collect();
+        chat.wakeSender();
     }
 
     private void await() {

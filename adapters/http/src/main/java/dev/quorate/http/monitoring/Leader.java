@@ -1,6 +1,6 @@
 package dev.quorate.http.monitoring;
 
-import dev.quorate.core.engine.Activity;
+import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.watch.Alerts;
 import dev.quorate.core.watch.Board;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 ///
 /// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
 public record Leader(
-        Board board, Alerts alerts, Supplier<Activity> activity, Supplier<List<Chat>> chats, Heartbeat heartbeat) {
+        Board board, Alerts alerts, Supplier<RunActivity> activity, Supplier<List<Chat>> chats, Heartbeat heartbeat) {
 
     /// - `waiting`, `oldest`: of the messages in its outbox
     public record Chat(String name, boolean connected, long waiting, Optional<Instant> oldest) {}

@@ -1,6 +1,6 @@
 package dev.quorate.http.monitoring;
 
-import dev.quorate.core.engine.Activity;
+import dev.quorate.core.recording.RunActivity;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -21,7 +21,7 @@ record WorkMetrics(Families out, Instant now) {
         chats(leader.chats().get());
     }
 
-    private void runs(Activity activity) {
+    private void runs(RunActivity activity) {
         out.gauge(
                 "quorate_open_runs",
                 "Plans that wait for votes, and runs that are not over.",

@@ -22,6 +22,8 @@ public record Menus(
 
     public static Menus of(Engine engine) {
         return new Menus(
-                engine.offers(), (kind, room) -> engine.candidates(kind, room, Optional.empty(), ""), engine::overview);
+                engine.listCommands(),
+                (kind, room) -> engine.suggestValues(kind, room, Optional.empty(), ""),
+                engine::overview);
     }
 }

@@ -1,0 +1,50 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.intake.RateLimit;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.port.Witness;
+import java.util.List;
+
+/// Everything the engine needs, supplied by the code that wires the bot.
+public record EngineParts(
+        List<Watched> clusters,
+        List<Runbook> runbooks,
+        ApprovalPolicy policy,
+        People people,
+        Store store,
+        Witness witness,
+        Clock clock,
+        RateLimit rateLimit) {
+    /// Uses the standard rate limit.
+    public EngineParts(
+            List<Watched> clusters,
+            List<Runbook> runbooks,
+            ApprovalPolicy policy,
+            People people,
+            Store store,
+            Witness witness,
+            Clock clock) {
+        this(clusters, runbooks, policy, people, store, witness, clock, RateLimit.standard());
+    }
+
+    public EngineParts {
+        clusters = List.copyOf(clusters);
+        runbooks = List.copyOf(runbooks);
+    }
+
+    /// Without a witness.
+    public EngineParts(
+            List<Watched> clusters,
+            List<Runbook> runbooks,
+            ApprovalPolicy policy,
+            People people,
+            Store store,
+            Clock clock) {
+        this(clusters, runbooks, policy, people, store, Witness.NOBODY, clock);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.intake.MessageThrottle;
+import dev.quorate.core.intake.RateLimit;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Handles, on a standby bot, a chat that delivers to any of the bots. Messages are stored for the leader. Nothing is
+/// answered here, not even to say that a user has hit the rate limit.
+public final class StandbyChatHandler implements MessageHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyChatHandler.class);
+
+    private final Inbox inbox;
+    private final MessageThrottle throttle;
+    private final Clock clock;
+
+    public StandbyChatHandler(Inbox inbox, People people, Clock clock) {
+        this.inbox = inbox;
+        this.throttle = new MessageThrottle(RateLimit.standard(), people, clock);
+        this.clock = clock;
+    }
+
+    /// Throws StoreException if the message cannot be stored. The chat then delivers it again.
+    @Override
+    public void handle(Incoming incoming) {
+        switch (throttle.admit(incoming, false)) {
+            case MessageThrottle.No(var word) ->
+                word.ifPresent(_ -> LOG.warn("{} says too much at once; not all of it is kept", incoming.account()));
+            case MessageThrottle.Yes _
+            when inbox.add(incoming, clock.now()) ->
+                LOG.info(
+                        "kept for the bot that leads: a delivery of {}",
+                        incoming.place().chat());
+            case MessageThrottle.Yes _ -> {}
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.PasswordMasker;
+import dev.quorate.core.intake.MessageThrottle;
+import dev.quorate.core.intake.RateLimit;
+import dev.quorate.core.intake.ReplayPolicy;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Handles a shared chat (ChatPort.Shared) on a standby bot. Messages are stored for the leader, which answers them.
+/// If there is no leader they are refused immediately, because they would be stale by the time there is one. Only a
+/// `stop` is stored even then.
+///
+/// Each thread of such a chat is one message sent at one bot, so the thread serves as the delivery id.
+public final class StandbyConsoleHandler implements MessageHandler {
+    private final ChatPort.Live chat;
+    private final Grammar grammar;
+    private final Inbox inbox;
+    private final Supplier<Optional<String>> leader;
+    private final MessageThrottle throttle;
+    private final Clock clock;
+
+    /// - `leader`: who leads; empty if nobody does
+    public StandbyConsoleHandler(
+            ChatPort.Live chat,
+            Grammar grammar,
+            Inbox inbox,
+            Supplier<Optional<String>> leader,
+            People people,
+            Clock clock) {
+        this.chat = chat;
+        this.grammar = grammar;
+        this.inbox = inbox;
+        this.leader = leader;
+        this.throttle = new MessageThrottle(RateLimit.standard(), people, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public void handle(Incoming incoming) {
+        switch (throttle.admit(incoming, true)) {
+            case MessageThrottle.No(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
+            case MessageThrottle.Yes _ when leader.get().isPresent() -> storeForLeader(incoming);
+            case MessageThrottle.Yes _
+            when ReplayPolicy.of(grammar, incoming) == ReplayPolicy.ALWAYS -> storeForNextLeader(incoming);
+            case MessageThrottle.Yes _ -> refuse(incoming, refuseWithoutLeader());
+        }
+    }
+
+    /// Posts the note to the room: in the thread it would be mistaken for the answer, which the next leader gives.
+    private void storeForNextLeader(Incoming incoming) {
+        if (storeForLeader(incoming)) {
+            chat.tell(
+                    new Place(incoming.place().room(), "announcement"),
+                    new Notice.Answered("No bot is active right now. The next one handles this `"
+                            + Escaped.line(incoming.text()) + "` before any run continues."));
+        }
+    }
+
+    private boolean storeForLeader(Incoming incoming) {
+        var delivery = incoming.place().thread();
+        var kept = new Incoming(
+                incoming.account(),
+                incoming.place(),
+                PasswordMasker.mask(incoming.text()),
+                incoming.manner(),
+                Optional.of(delivery));
+        try {
+            if (!inbox.add(kept, clock.now())) {
+                throw new IllegalStateException("two things were said in the thread " + delivery);
+            }
+            return true;
+        } catch (JournalException e) {
+            chat.tell(
+                    incoming.place(),
+                    new Notice.Broken(
+                            "",
+                            "I could not pass this to the active bot: " + e.getMessage()
+                                    + ". It may have arrived anyway, so ask `status` before you say it again."));
+            return false;
+        }
+    }
+
+    private static Refusal refuseWithoutLeader() {
+        return new Refusal(
+                "I did nothing, and kept nothing of it.",
+                "This bot is on standby, and no other bot is active.",
+                "Say it again in 30 seconds. By then one bot is active, unless the database is down.");
+    }
+
+    private void refuse(Incoming incoming, Refusal refusal) {
+        chat.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+}

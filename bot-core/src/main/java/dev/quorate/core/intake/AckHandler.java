@@ -1,0 +1,130 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentEvent;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.watch.Watch;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Handles `ack`, with which somebody takes an incident. It changes no cluster, so one listed person is enough.
+public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, Watch watch) {
+    private static final int MOST_OFFERED = 5;
+
+    void answer(Incoming incoming, ParsedCommand.Ack ack) {
+        var meant = findIncidents(incoming, ack);
+        // People also say `ack` to each other.
+        if (incoming.manner() == Incoming.Manner.OVERHEARD
+                && (meant.isEmpty() || (ack.isBare() && meant.stream().noneMatch(AckHandler::waitsForAck)))) {
+            return;
+        }
+        var person = people.whois(incoming.account());
+        if (person.isEmpty()) {
+            notifier.refuse(incoming, CommandRefusals.unknownAccount(incoming.account()));
+        } else if (ack.cluster().isPresent()
+                && rooms.findCluster(incoming, ack.cluster()) instanceof RoomDirectory.NotFound(var refusal)) {
+            notifier.refuse(incoming, refusal);
+        } else if (meant.stream().map(one -> one.opened().cluster()).distinct().count() > 1) {
+            askWhichIncident(incoming, meant);
+        } else {
+            acknowledge(incoming, person.get().name(), ack, meant);
+        }
+    }
+
+    /// Of the open incidents that fit, those that wait for an `ack` are meant, if there are any.
+    private List<Incident> findIncidents(Incoming incoming, ParsedCommand.Ack ack) {
+        var open = watch.incidents().recent().stream()
+                .filter(incident -> incident.isOpen() && rooms.mayShow(incoming, incident))
+                .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
+                .filter(incident ->
+                        ack.word().stream().allMatch(word -> incident.id().isMeantBy(word) || isAbout(incident, word)))
+                .toList();
+        var waiting = open.stream().filter(AckHandler::waitsForAck).toList();
+        return waiting.isEmpty() ? open : waiting;
+    }
+
+    private static boolean isAbout(Incident incident, String cluster) {
+        return incident.opened().cluster().equalsIgnoreCase(cluster);
+    }
+
+    private static boolean waitsForAck(Incident incident) {
+        return !incident.calls().isEmpty() && !incident.isTaken();
+    }
+
+    private void askWhichIncident(Incoming incoming, List<Incident> several) {
+        var offered = several.reversed().stream().limit(MOST_OFFERED).toList();
+        var lines = offered.stream()
+                .map(incident -> "Say `" + ackCommand(incident) + "` for: " + incident.latestHeadline())
+                .collect(Collectors.joining("\n"));
+        notifier.tellWithButtons(
+                incoming.place(),
+                new Notice.Refused(CommandRefusals.nothingDone("Incidents are open on several clusters.", lines)),
+                CommandButton.forCommands(
+                        offered.stream().map(AckHandler::ackCommand).toList()));
+    }
+
+    private static String ackCommand(Incident incident) {
+        return "ack " + incident.id().brief();
+    }
+
+    private void acknowledge(Incoming incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
+        var event = new IncidentEvent.Acknowledged(
+                person, incoming.account().toString(), ack.note().orElse(""));
+        if (event.note().isEmpty() && !meant.isEmpty() && meant.stream().allMatch(one -> isTakenBy(person, one))) {
+            notifier.answerAsker(incoming, "You are on it already.");
+            return;
+        }
+        var taken = meant.stream()
+                .filter(before -> watch.incidents().add(before.id(), event).isPresent())
+                .toList();
+        if (taken.isEmpty()) {
+            notifier.refuse(incoming, refuseNoneOpen(ack.word()));
+            return;
+        }
+        watch.incidents().store();
+        var text = taken.stream().map(before -> describeAck(person, before)).collect(Collectors.joining("\n"))
+                + "\nI call again only for a new fault."
+                + (watch.hasPagers() ? " Your pager does not know of this, so acknowledge the page there too." : "");
+        var opened = taken.getFirst().opened();
+        var cluster =
+                Optional.of(opened.cluster()).filter(name -> !name.isEmpty()).map(ClusterName::new);
+        var ownRooms = cluster.flatMap(rooms::findQueue)
+                .map(queue -> queue.inventory().rooms())
+                .orElse(List.of());
+        notifier.answerInAllRooms(incoming, ownRooms, text);
+        cluster.ifPresent(watch::lookSoon);
+    }
+
+    private static boolean isTakenBy(String person, Incident incident) {
+        return incident.isTaken() && ownerOf(incident).anyMatch(person::equals);
+    }
+
+    private static Stream<String> ownerOf(Incident incident) {
+        return incident.owner().map(ack -> ack.event().person()).stream();
+    }
+
+    private static String describeAck(String person, Incident before) {
+        return person
+                + ownerOf(before)
+                        .filter(owner -> !owner.equals(person))
+                        .map(owner -> " takes over from " + owner + ": ")
+                        .findFirst()
+                        .orElse(" is on it: ")
+                + before.latestHeadline();
+    }
+
+    private static Refusal refuseNoneOpen(Optional<String> word) {
+        return CommandRefusals.nothingDone(
+                word.map(name -> "No incident is open for `" + name + "` here.").orElse("No incident is open here."),
+                "Say `history` for the last incidents, or `diagnose` to see how the cluster is.");
+    }
+}

@@ -1,0 +1,134 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.command.CompletionItem;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.runner.RunQueue;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Suggests values while a user fills in a field. Uses only the configuration, the open runs and the latest
+/// observation, so that typing never waits for an endpoint.
+public record Autocompleter(Grammar grammar, RoomDirectory rooms, RunRecorder recorder) {
+
+    /// Returns candidates only from this room's clusters, or from the one that is filled in on the same form.
+    public List<CompletionItem> suggest(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
+        var here = rooms.queuesInRoom(room).stream()
+                .filter(queue -> cluster.isEmpty()
+                        || queue.name().value().equals(cluster.get().strip()))
+                .toList();
+        return switch (kind) {
+            case MEMBER -> filterByTyped(here.stream().flatMap(Autocompleter::memberCandidates), typed);
+            case MEMBERS -> completeList(here, typed);
+            case ADDRESS -> filterByTyped(here.stream().flatMap(Autocompleter::hostsFreeFirst), typed);
+            case CLUSTER ->
+                filterByTyped(
+                        rooms.queuesInRoom(room).stream()
+                                .map(queue -> CompletionItem.of(queue.name().value())),
+                        typed);
+            case PLAN, RUN -> filterByTyped(here.stream().flatMap(this::openRuns), typed);
+            case SNAPSHOT -> filterByTyped(here.stream().flatMap(Autocompleter::snapshotCandidates), typed);
+            case COMMAND ->
+                grammar.complete(typed).stream().map(CompletionItem::of).toList();
+            case VERSION -> filterByTyped(knownVersions(), typed);
+            case TIME -> filterByTyped(Stream.of("30m", "2h", "8h", "off").map(CompletionItem::of), typed);
+            case NAME, REASON -> List.of();
+        };
+    }
+
+    /// Returns the versions whose changes are known.
+    private static Stream<CompletionItem> knownVersions() {
+        return Arrays.stream(DroppedFlags.values()).map(DroppedFlags::since).map(CompletionItem::of);
+    }
+
+    private static List<CompletionItem> filterByTyped(Stream<CompletionItem> all, String typed) {
+        return all.distinct()
+                .filter(completionItem -> completionItem.matches(typed))
+                .toList();
+    }
+
+    /// Completes the word after the last comma. Lists are for members, and for hosts that are to join.
+    private static List<CompletionItem> completeList(List<RunQueue> here, String typed) {
+        var comma = typed.lastIndexOf(',');
+        var before = typed.substring(0, comma + 1);
+        return filterByTyped(
+                        Stream.concat(
+                                here.stream().flatMap(Autocompleter::memberCandidates),
+                                here.stream().flatMap(Autocompleter::spareHosts)),
+                        typed.substring(comma + 1))
+                .stream()
+                .filter(completionItem -> !List.of(before.split(",", -1)).contains(completionItem.value()))
+                .map(completionItem ->
+                        new CompletionItem(before + completionItem.value(), before + completionItem.label()))
+                .toList();
+    }
+
+    /// Names members by host, or by id if two share a host. Before the first observation it names the hosts of the
+    /// endpoints.
+    private static Stream<CompletionItem> memberCandidates(RunQueue queue) {
+        var members = queue.lastMembers();
+        return members.isEmpty()
+                ? queue.inventory().endpoints().stream()
+                        .map(endpoint -> CompletionItem.of(endpoint.address().value()))
+                : members.stream().map(member -> toCandidate(member, members));
+    }
+
+    private static CompletionItem toCandidate(Member member, List<Member> all) {
+        var name = member.started() ? member.name() + ", " : "not started, ";
+        return new CompletionItem(
+                memberLabel(member, all),
+                member.where() + " (" + name + member.id().hex() + ")");
+    }
+
+    static String memberLabel(Member member, List<Member> all) {
+        return all.stream()
+                                .filter(other -> other.where().equals(member.where()))
+                                .count()
+                        == 1
+                ? member.where()
+                : member.id().hex();
+    }
+
+    /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.
+    private static Stream<CompletionItem> hostsFreeFirst(RunQueue queue) {
+        var hosts = queue.inventory().hosts();
+        return Stream.concat(
+                spareHosts(queue),
+                hosts.stream().filter(host -> !isFree(queue, host)).map(host -> CompletionItem.of(host.value())));
+    }
+
+    private static Stream<CompletionItem> spareHosts(RunQueue queue) {
+        return queue.inventory().hosts().stream()
+                .filter(host -> isFree(queue, host))
+                .map(host -> CompletionItem.of(host.value()));
+    }
+
+    private static boolean isFree(RunQueue queue, Address host) {
+        return queue.lastMembers().stream().noneMatch(member -> member.isAt(host));
+    }
+
+    private Stream<CompletionItem> openRuns(RunQueue queue) {
+        return recorder.openRuns(queue.name()).stream().map(Autocompleter::toCandidate);
+    }
+
+    private static CompletionItem toCandidate(Progress run) {
+        var plan = run.plan();
+        return new CompletionItem(
+                plan.digest().brief(),
+                plan.digest().brief() + ": " + plan.title() + ", " + run.state().word());
+    }
+
+    private static Stream<CompletionItem> snapshotCandidates(RunQueue queue) {
+        return queue.cluster().etcd().snapshots().stream()
+                .map(Snapshot::fileName)
+                .map(CompletionItem::of);
+    }
+}

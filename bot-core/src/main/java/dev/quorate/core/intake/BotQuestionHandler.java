@@ -1,0 +1,242 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.ApproversText;
+import dev.quorate.core.notice.BriefText;
+import dev.quorate.core.notice.EventNotices;
+import dev.quorate.core.notice.HistoryText;
+import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.UpgradeLook;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.runner.RunQueue;
+import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.watch.Watch;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Answers the questions that need no diagnosis, such as `describeRuns`, `history` and `help`. They change nothing
+/// and work while a run is under way.
+public record BotQuestionHandler(
+        Grammar grammar,
+        RoomDirectory rooms,
+        RunRecorder recorder,
+        Notifier notifier,
+        People people,
+        ApprovalPolicy policy,
+        Clock clock,
+        Watch watch,
+        PageLinkHandler page,
+        IncidentLookup incidents) {
+
+    void answer(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+        switch (question.kind()) {
+            case HELP -> notifier.answerAsker(incoming, grammar.help(question.word()));
+            case WHOAMI -> notifier.answerAsker(incoming, whoami(incoming.account()));
+            case CLUSTERS -> notifier.answerInRoom(incoming, describeClusters(incoming));
+            case STATUS, BRIEF -> answerStatus(incoming, question);
+
+            case HISTORY -> answerHistory(incoming, question);
+            case APPROVERS -> {
+                var everybody = people.whois(incoming.account()).map(_ -> people.all());
+                notifier.answerAsker(incoming, ApproversText.of(policy, rooms.clusters(incoming), everybody));
+            }
+            case PAGE -> page.answer(incoming);
+            case UPGRADE -> answerUpgrade(incoming, question);
+        }
+    }
+
+    private void tellRoom(Incoming incoming, String text, List<Instant> times) {
+        notifier.tell(incoming.place(), new Notice.Answered(text), times);
+    }
+
+    /// Answers `describeRuns` or `answerBrief` for the named cluster, or for all that are bound to this room.
+    private void answerStatus(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+        if (question.cluster().isPresent()
+                && rooms.findCluster(incoming, question.cluster()) instanceof RoomDirectory.NotFound(var refusal)) {
+            notifier.refuseInRoom(incoming, refusal);
+            return;
+        }
+        var here = rooms.queuesFor(incoming, question.cluster());
+        var word = question.word();
+        var runs = runsOfClusters(here, word.isEmpty() ? recorder.openRuns() : findRuns(word));
+        if (runs.isEmpty() && !word.isEmpty()) {
+            var unknown = "I know no plan or run `" + word + "` in this room. `history` lists the last ones.";
+            notifier.answerInRoom(
+                    incoming,
+                    incidents
+                            .findById(incoming, word)
+                            .map(IncidentSummary::brief)
+                            .orElse(unknown));
+        } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
+            var times = runs.stream().map(run -> run.request().expires()).toList();
+            tellRoom(incoming, describeRuns(runs, here) + (word.isEmpty() ? statusRemarks(here) : ""), times);
+        } else {
+            answerBrief(incoming, runs, here);
+        }
+    }
+
+    private void answerHistory(Incoming incoming, ParsedCommand.BotQuestion question) {
+        switch (rooms.findCluster(incoming, question.cluster())) {
+            case RoomDirectory.NotFound(var refusal) ->
+                notifier.tellWithButtons(
+                        incoming.place(), new Notice.Refused(refusal), rooms.buttonsPerCluster(incoming, "history"));
+            case RoomDirectory.Found(var queue) -> {
+                var all = recorder.auditRecord().runs(queue.name());
+                var newest = all.stream()
+                        .limit(HistoryText.MOST)
+                        .map(recorder::progress)
+                        .toList();
+                var past = incidents.listNewest(incoming, queue.name());
+                notifier.answerInRoom(incoming, HistoryText.of(queue.name(), past, newest, all.size()));
+            }
+        }
+    }
+
+    private void answerUpgrade(Incoming incoming, ParsedCommand.BotQuestion question) throws InterruptedException {
+        var to = Release.of(question.word());
+        if (to.isEmpty()) {
+            var why = "`" + question.word() + "` is not a version of etcd.";
+            notifier.refuseToAsker(
+                    incoming, new Refusal("I checked nothing.", why, "Say `check upgrade 3.6`, for example."));
+            return;
+        }
+        switch (rooms.findCluster(incoming, question.cluster())) {
+            case RoomDirectory.NotFound(var refusal) -> notifier.refuseInRoom(incoming, refusal);
+            case RoomDirectory.Found(var queue) -> {
+                var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
+                var answer = new UpgradeLook(queue.cluster().etcd())
+                        .checkUpgrade(seen, to.get(), text -> notifier.answerAsker(incoming, text));
+                tellRoom(incoming, UpgradeText.of(seen, to.get(), answer), List.of(seen.at()));
+            }
+        }
+    }
+
+    private String whoami(People.Account account) {
+        return people.whois(account)
+                .map(person -> account + " is " + person.name() + describeGroups(person))
+                .orElseGet(() -> CommandRefusals.unknownAccount(account).text());
+    }
+
+    private static String describeGroups(Person person) {
+        return person.groups().isEmpty()
+                ? ", in no group. You can ask for plans, but not approve them."
+                : ", of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
+    }
+
+    private String describeClusters(Incoming incoming) {
+        var here = rooms.queuesFor(incoming);
+        return here.isEmpty()
+                ? "No cluster is bound to this room. Add `" + incoming.place().room()
+                        + "` to a cluster's `rooms`, or go to its room."
+                : here.stream()
+                        .map(queue -> queue.name() + ": "
+                                + queue.inventory().endpoints().stream()
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(", ")))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    private String describeRuns(List<Progress> runs, List<RunQueue> here) {
+        if (!runs.isEmpty()) {
+            return runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
+        }
+        return here.stream().allMatch(queue -> watch.remarks(queue.name()).isEmpty())
+                ? "Nothing is open in this room."
+                : "No plan is open in this room.";
+    }
+
+    /// Returns what `describeRuns` says besides the runs.
+    private String statusRemarks(List<RunQueue> here) throws InterruptedException {
+        var left = findRepairLeftovers(here);
+        return watchRemarks(here)
+                + (left.isEmpty()
+                        ? ""
+                        : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
+                                + String.join("\n", left))
+                + describeShortage(here)
+                + Stream.concat(notifier.listWarnings().stream(), watch.pagingTroubles().stream())
+                        .map("\n"::concat)
+                        .collect(Collectors.joining());
+    }
+
+    private String watchRemarks(List<RunQueue> here) {
+        return here.stream()
+                .flatMap(queue -> watch.remarks(queue.name()).stream())
+                .map("\n"::concat)
+                .collect(Collectors.joining());
+    }
+
+    private static String describeShortage(List<RunQueue> here) {
+        return here.stream()
+                .flatMap(queue -> queue.findDiskShortage().stream())
+                .findFirst()
+                .map(why -> "\nNo new run is started: " + why + ".")
+                .orElse("");
+    }
+
+    /// Asks the hosts for leftover drop-ins and settings of repairs, no matter who left them. Skips a cluster with a
+    /// run under way, because that run has its own files there.
+    private synchronized List<String> findRepairLeftovers(List<RunQueue> here) throws InterruptedException {
+        var free = here.stream()
+                .filter(queue -> queue.whyBusy().isEmpty())
+                .map(RunQueue::cluster)
+                .toList();
+        var observer = new Observer(clock);
+        return BatchRunner.each(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
+                .flatMap(seen -> Repairs.leftIn(seen).stream())
+                .toList();
+    }
+
+    /// Summarizes this room's open runs, or the named run, for somebody who joins late.
+    private void answerBrief(Incoming incoming, List<Progress> runs, List<RunQueue> here) {
+        var remarks = watchRemarks(here);
+        var texts = new StringJoiner("\n\n")
+                .setEmptyValue(describeRuns(List.of(), here) + (remarks.isEmpty() ? " " : remarks + "\n")
+                        + "Say `diagnose` to see how the cluster is.");
+        var times = new ArrayList<Instant>();
+        for (var run : runs) {
+            var entries = recorder.entries(run.run());
+            texts.add(BriefText.of(run, entries));
+            times.addAll(List.of(BriefText.seenAt(run, entries), run.request().expires()));
+        }
+        tellRoom(incoming, texts.toString(), times);
+    }
+
+    private static List<Progress> runsOfClusters(List<RunQueue> here, List<Progress> runs) {
+        var clusters = here.stream().map(RunQueue::name).toList();
+        return runs.stream()
+                .filter(run -> clusters.contains(run.plan().ask().cluster()))
+                .toList();
+    }
+
+    /// Finds open runs by digest or id, and closed ones by their id or its last part.
+    private List<Progress> findRuns(String word) {
+        var open = recorder.findOpenRuns(word);
+        return open.isEmpty()
+                ? recorder.auditRecord().runs().stream()
+                        .filter(run -> run.value().equals(word) || run.value().contains("-" + word))
+                        .limit(1)
+                        .map(recorder::progress)
+                        .toList()
+                : open;
+    }
+}

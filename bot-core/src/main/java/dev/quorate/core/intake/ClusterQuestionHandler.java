@@ -1,0 +1,112 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.TargetResolver;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.question.RecoverySource;
+import dev.quorate.core.recording.Notifier;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Answers the questions about a cluster: one observation, then the report. They work while a run is under way.
+public record ClusterQuestionHandler(
+        PlanFactory planning,
+        RoomDirectory rooms,
+        Notifier notifier,
+        People people,
+        Observer observer,
+        UnaryOperator<ClusterState> addPast,
+        Clock clock) {
+
+    void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) throws InterruptedException {
+        if (clusterQuestion.question().isConfidential()
+                && people.whois(incoming.account()).isEmpty()) {
+            var unknown = CommandRefusals.unknownAccount(incoming.account());
+            notifier.refuseToAsker(
+                    incoming,
+                    new Refusal(
+                            "I showed nothing.",
+                            "Logs go only to people who are listed in my configuration.",
+                            unknown.instead()));
+            return;
+        }
+        switch (rooms.findCluster(incoming, clusterQuestion.cluster())) {
+            case RoomDirectory.NotFound(var refusal) ->
+                notifier.tellWithButtons(
+                        incoming.place(), new Notice.Refused(refusal), buttonsPerCluster(incoming, clusterQuestion));
+            case RoomDirectory.Found(var queue) -> answer(incoming, clusterQuestion, queue.cluster());
+        }
+    }
+
+    private void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion, Watched cluster)
+            throws InterruptedException {
+        var question = clusterQuestion.question();
+        var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());
+        var planner = planning.forAnswer(cluster, clock, question);
+        if (question instanceof RecoverySource source) {
+            var advice = new Advisor(planner, seen).advise();
+            var findings = advice.findings().stream()
+                    .filter(Finding::matters)
+                    .map(Finding::withoutLogs)
+                    .toList();
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
+            return;
+        }
+        var member = new TargetResolver(cluster.names(), seen).resolveForQuestion(clusterQuestion.member());
+        sendReport(incoming, question, question.answer(member, seen, planner), seen);
+        if (question.samplesTwice()) {
+            var later = observer.observe(cluster, new Purpose.SecondSample(seen));
+            question.followUp(member, seen, later, planner)
+                    .ifPresent(report -> sendReport(incoming, question, report, later));
+        }
+    }
+
+    private void sendReport(Incoming incoming, Question question, Report report, ClusterState seen) {
+        var allowed = people.whois(incoming.account()).isPresent() ? report : report.withoutLogs();
+        var buttons = rooms.clusters(incoming).size() > 1
+                ? allowed.buttons().stream()
+                        .map(command -> command + " on " + seen.name())
+                        .toList()
+                : allowed.buttons();
+        var times = Stream.concat(
+                Stream.of(seen.at()),
+                report.findings().stream()
+                        .flatMap(finding -> finding.evidence().stream())
+                        .map(Clue::at));
+        var offered = allowed.offering(buttons);
+        notifier.tell(
+                incoming.place(),
+                question.isConfidential() ? toPrivateNotice(incoming, offered) : new Notice.Reported(offered),
+                times.toList());
+    }
+
+    /// No chat shows a file to only one person of a room.
+    private Notice toPrivateNotice(Incoming incoming, Report report) {
+        var takesFile = incoming.manner() == Incoming.Manner.PRIVATE || notifier.isLive(incoming.place());
+        return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
+    }
+
+    private List<CommandButton> buttonsPerCluster(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion) {
+        var words = clusterQuestion.question().phrase().head()
+                + clusterQuestion.member().map(member -> " " + member).orElse("");
+        return rooms.buttonsPerCluster(incoming, words);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.runner.ApproverVerifier;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Parses a message and routes it to its handler. A bug in a handler aborts only that answer, and the user is
+/// notified.
+public record CommandDispatcher(
+        CommandGuide guide,
+        Notifier notifier,
+        DirectMessageFilter filter,
+        ApproverVerifier approvers,
+        BotQuestionHandler botQuestions,
+        ClusterQuestionHandler clusterQuestions,
+        PlanRequestHandler planRequests,
+        RecheckHandler rechecks,
+        VoteHandler votes,
+        RunControlHandler runControl,
+        QuietHandler quieting,
+        AckHandler acks) {
+    private static final Logger LOG = LoggerFactory.getLogger(CommandDispatcher.class);
+
+    public ReplayPolicy replayPolicy(Incoming incoming) {
+        return ReplayPolicy.of(guide.grammar(), incoming);
+    }
+
+    /// For a message that was stored before the start. In an older copy of the store, its sender may have changed
+    /// their mind since. So an approval counts only if the store is certainly the newest.
+    public ReplayPolicy replayPolicy(Incoming incoming, RecordContinuity continuity) {
+        return continuity != RecordContinuity.UNBROKEN && parse(incoming) instanceof ParsedCommand.Approve
+                ? ReplayPolicy.AT_ONCE_ONLY
+                : replayPolicy(incoming);
+    }
+
+    /// Checks whether the message is a `stop` for a run that is in progress and that nobody has stopped yet.
+    public boolean stopsRun(Incoming incoming) {
+        return parse(incoming) instanceof ParsedCommand.RunControl control
+                && control.order() == ParsedCommand.RunAction.STOP
+                && runControl.isStillRunning(incoming, control);
+    }
+
+    /// Like `stopsRun`, if the audit record shows neither that the interrupted stop arrived nor that another
+    /// command applies.
+    public boolean isMissedStop(Incoming incoming) {
+        return stopsRun(incoming)
+                && parse(incoming) instanceof ParsedCommand.RunControl control
+                && !runControl.hasLaterCommand(incoming, control);
+    }
+
+    private ParsedCommand parse(Incoming incoming) {
+        return CommandGuide.parse(guide.grammar(), incoming);
+    }
+
+    /// Throws a StoreException if the audit record fails. It is then unknown how much was done.
+    public void answer(Incoming incoming) throws InterruptedException {
+        try {
+            var meant = guide.interpret(incoming);
+            if (meant.isEmpty()) {
+                return;
+            }
+            var parsed = meant.get();
+            var objection = filter.findObjection(incoming, parsed).or(() -> refusalFor(incoming, parsed));
+            if (objection.isPresent()) {
+                notifier.refuseToAsker(incoming, objection.get());
+            } else {
+                dispatch(incoming, parsed);
+            }
+        } catch (Journal.JournalException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error("a bug while answering", e);
+            notifier.reportFailure(
+                    incoming.place(),
+                    "",
+                    "I hit an internal error while I answered ("
+                            + e.getClass().getSimpleName()
+                            + "). Tell whoever runs me. Ask `status` to see whether anything has started.");
+        }
+    }
+
+    /// Votes and commands to a run do their own account lookup. `stop` gets none, because it must be quick.
+    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand parsed) {
+        return switch (parsed) {
+            case ParsedCommand.BotQuestion _,
+                    ParsedCommand.ClusterQuestion _,
+                    ParsedCommand.Recheck _,
+                    ParsedCommand.Quiet _,
+                    ParsedCommand.Ack _,
+                    ParsedCommand.Objection _ -> notifier.refusalFor(incoming.place());
+            case ParsedCommand.PlanRequest planRequest ->
+                notifier.refusalFor(incoming.place())
+                        .or(() -> planRequest.preview()
+                                ? Optional.empty()
+                                : approvers.refusalForAsker(incoming.account(), incoming.place()));
+            case ParsedCommand.NotUnderstood _,
+                    ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.RunControl _ -> Optional.empty();
+        };
+    }
+
+    private void dispatch(Incoming incoming, ParsedCommand parsed) throws InterruptedException {
+        switch (parsed) {
+            case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
+            case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
+            case ParsedCommand.BotQuestion(var kind, _, var word)
+            when kind == ParsedCommand.QuestionKind.HELP
+                    && word.isEmpty()
+                    && incoming.manner() != Incoming.Manner.PRIVATE -> guide.answerHelp(incoming);
+            case ParsedCommand.BotQuestion question -> botQuestions.answer(incoming, question);
+            case ParsedCommand.ClusterQuestion clusterQuestion -> clusterQuestions.answer(incoming, clusterQuestion);
+            case ParsedCommand.PlanRequest planRequest -> planRequests.handle(incoming, planRequest);
+            case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);
+            case ParsedCommand.Approve approve -> votes.approve(incoming, approve);
+            case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
+            case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
+            case ParsedCommand.Quiet quiet -> quieting.answer(incoming, quiet);
+            case ParsedCommand.Ack ack -> acks.answer(incoming, ack);
+            case ParsedCommand.RunControl control -> runControl.handle(incoming, control);
+        }
+    }
+}

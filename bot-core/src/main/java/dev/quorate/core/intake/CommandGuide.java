@@ -1,0 +1,292 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.FreeTextParser;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.InformalDecision;
+import dev.quorate.core.command.KnownNames;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.runner.RunQueue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
+public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder recorder, Notifier notifier) {
+    private static final int FEW = 3;
+
+    /// Parses a message. One that is only overheard must use the exact grammar.
+    static ParsedCommand parse(Grammar grammar, Incoming incoming) {
+        var line = toOneLine(incoming);
+        return incoming.manner() == Incoming.Manner.OVERHEARD
+                ? grammar.parse(line)
+                : FreeTextParser.parseCommand(grammar, line);
+    }
+
+    private static String toOneLine(Incoming incoming) {
+        return Escaped.line(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
+    }
+
+    /// Returns what the message asks of the bot, or empty if it is talk among people.
+    Optional<ParsedCommand> interpret(Incoming incoming) {
+        var parsed = parseAskAgain(incoming).orElseGet(() -> parse(grammar, incoming));
+        var freeTextParser = new FreeTextParser(grammar, knownNames(incoming));
+        if (incoming.manner() == Incoming.Manner.OVERHEARD) {
+            return freeTextParser
+                    .findOverheardObjection(parsed, incoming.text())
+                    .filter(objection ->
+                            findConcernedRuns(incoming, objection).findAny().isPresent())
+                    .map(ParsedCommand.class::cast)
+                    .or(() -> Optional.of(parsed)
+                            .filter(_ -> freeTextParser.isForUs(parsed, toOneLine(incoming)) || mayMeanStop(incoming)));
+        }
+        return Optional.of(freeTextParser.interpret(parsed, incoming.text()));
+    }
+
+    /// `ask again PLAN` repeats that plan's request, with the sender as the new asker.
+    private Optional<ParsedCommand> parseAskAgain(Incoming incoming) {
+        return InformalDecision.AGAIN
+                .matchPlanId(incoming.text())
+                .flatMap(digest -> recorder.findNewestRun(digest, rooms.clusters(incoming)))
+                .map(run -> run.plan().ask())
+                .map(ask -> new ParsedCommand.PlanRequest(
+                        ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
+    }
+
+    private KnownNames knownNames(Incoming incoming) {
+        return new KnownNames(
+                rooms.clusters(incoming),
+                rooms.queuesFor(incoming).stream()
+                        .flatMap(CommandGuide::knownHosts)
+                        .toList(),
+                () -> openRuns(incoming).findAny().isPresent());
+    }
+
+    /// The members of the latest observation, then the configured hosts that had none.
+    private static Stream<KnownNames.Host> knownHosts(RunQueue queue) {
+        var members = queue.lastMembers();
+        var others = queue.inventory().hosts().stream()
+                .filter(host -> members.stream().noneMatch(member -> member.isAt(host)))
+                .map(host -> KnownNames.Host.of(queue.name(), host.value(), host.value()));
+        return Stream.concat(
+                members.stream()
+                        .sorted(Comparator.comparing(Member::where))
+                        .map(member -> KnownNames.Host.of(
+                                queue.name(),
+                                Autocompleter.memberLabel(member, members),
+                                member.where(),
+                                member.name(),
+                                member.id().hex())),
+                others);
+    }
+
+    /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.
+    private boolean mayMeanStop(Incoming incoming) {
+        return Stream.of(InformalDecision.HALT, InformalDecision.TAKE_BACK)
+                        .anyMatch(decision ->
+                                decision.matchPlanId(incoming.text()).isPresent())
+                && openRuns(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
+    }
+
+    void answerHelp(Incoming incoming) {
+        var text =
+                "If something is wrong, say `diagnose`. You can also paste an alert, an error or an etcdctl command.\n"
+                        + grammar.help("");
+        notifier.tellWithButtons(
+                incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER), suggestButtons(incoming));
+    }
+
+    void answer(Incoming incoming, ParsedCommand.NotUnderstood parsed) {
+        // Advice names members and plans, which a room that cannot be trusted must not learn.
+        var doubt = notifier.refusalFor(incoming.place());
+        if (doubt.isPresent()) {
+            notifier.refuseToAsker(incoming, doubt.get());
+            return;
+        }
+        var advice = InformalDecision.of(incoming.text())
+                .map(decision -> adviceFor(
+                        incoming,
+                        decision,
+                        decision.matchPlanId(incoming.text()).orElseThrow()));
+        notifier.tellWithButtons(
+                incoming.place(),
+                new Notice.Refused(advice.orElse(parsed.refusal()), Notice.Audience.ASKER),
+                parsed.buttons().isEmpty() && !parsed.command() ? suggestButtons(incoming) : parsed.buttons());
+    }
+
+    /// Names the open plans, and the command that ends each. It advises nothing else for a host.
+    void answer(Incoming incoming, ParsedCommand.Objection objection) {
+        var concerned = findConcernedRuns(incoming, objection).toList();
+        var lines = (concerned.isEmpty() ? openRuns(incoming) : concerned.stream())
+                .map(run -> howToEnd(incoming, run))
+                .collect(Collectors.joining("\n"));
+        var stoppedNothing = "These words stop no run and deny no plan.";
+        Refusal refusal;
+        if (lines.isEmpty()) {
+            refusal = CommandRefusals.nothingDone(
+                    "No plan is open here, so there is nothing to stop.",
+                    "These words do not block a later plan. If somebody asks for one, deny it on its card.");
+        } else if (objection.understood()) {
+            refusal = CommandRefusals.nothingDone(stoppedNothing, lines);
+        } else {
+            refusal = CommandRefusals.nothingDone(
+                    Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
+                    "Say `diagnose` to see how the cluster is. If you object to a plan:\n" + lines);
+        }
+        notifier.tellWithButtons(
+                incoming.place(),
+                new Notice.Refused(refusal, Notice.Audience.ASKER),
+                objection.understood() ? CommandButton.forCommands(List.of("status")) : suggestButtons(incoming));
+    }
+
+    /// The open plans with a step on a host that the objection names, or all if it names none.
+    private Stream<Progress> findConcernedRuns(Incoming incoming, ParsedCommand.Objection objection) {
+        return openRuns(incoming)
+                .filter(run -> objection.hosts().isEmpty()
+                        || run.plan().steps().stream()
+                                .flatMap(step -> Stream.concat(
+                                        Stream.of(step.target()), step.effects().host().map(Address::value).stream()))
+                                .anyMatch(host -> objection.hosts().contains(host.toLowerCase(Locale.ROOT))));
+    }
+
+    private Refusal adviceFor(Incoming incoming, InformalDecision decision, String plan) {
+        return switch (decision) {
+            case YES ->
+                adviseOnEach(
+                        openRuns(incoming, plan).filter(run -> run.state() == RunState.WAITING),
+                        "An approval must name its plan.",
+                        run -> howToApprove(incoming, run),
+                        "No plan waits for approval here.");
+            case TAKE_BACK ->
+                adviseOnEach(
+                        openRuns(incoming, plan),
+                        "Which plan?",
+                        run -> howToEnd(incoming, run),
+                        "No plan is open here. I cannot undo a run that has ended.");
+            case HALT ->
+                adviseOnEach(
+                        openRuns(incoming, plan),
+                        "Only `stop` stops a run.",
+                        CommandGuide::howToStop,
+                        "No run is under way here.");
+            case GO_ON ->
+                adviseOnEach(
+                        openRuns(incoming, plan),
+                        "To continue, name the plan.",
+                        run -> howToContinue(incoming, run),
+                        "No plan is open here.");
+            case AGAIN ->
+                CommandRefusals.nothingDone(
+                        "No plan in this room has that id.", "Say `history` to see the last plans.");
+        };
+    }
+
+    private static String howToApprove(Incoming incoming, Progress run) {
+        return isAsker(incoming, run)
+                ? "Your plan " + run.digest().brief() + " " + run.request().describeNeededVotes(run.votes()) + "."
+                : suggestCommand(ApprovalDecision.approveCommand(run.request(), run.votes()), run);
+    }
+
+    /// A typed `abort` asks for no confirmation, so the advice says what it would undo.
+    private static String howToEnd(Incoming incoming, Progress run) {
+        var plan = run.digest().brief();
+        if (run.state() == RunState.WAITING) {
+            return suggestCommand(isAsker(incoming, run) ? "withdraw " + plan : "deny " + plan + " because ...", run);
+        }
+        return run.choices().isEmpty()
+                ? howToStop(run)
+                : "Plan " + plan + ", \"" + run.plan().title() + "\", has halted."
+                        + HaltedRunText.ofAbort(run) + " If you want that, say `abort " + plan
+                        + "`."
+                        + continueCommand(run)
+                                .map(onward -> " To go on instead, say `" + onward + "`.")
+                                .orElse("");
+    }
+
+    private static String howToStop(Progress run) {
+        var plan = run.digest().brief();
+        if (run.state() == RunState.WAITING) {
+            return "Plan " + plan + " has not begun. It does nothing until it is approved.";
+        }
+        return run.choices().isEmpty()
+                ? "It stops before the next step, and undoes nothing. " + suggestCommand("stop " + plan, run)
+                : "Plan " + plan + " has halted already. It stays halted until somebody gives an order.";
+    }
+
+    private static String howToContinue(Incoming incoming, Progress run) {
+        var plan = run.digest().brief();
+        return run.state() == RunState.WAITING
+                ? howToApprove(incoming, run)
+                : continueCommand(run)
+                        .map(onward -> suggestCommand(onward, run))
+                        .orElse("Plan " + plan + ": " + run.word() + ". `brief " + plan + "` says what comes next.");
+    }
+
+    /// Returns the command that continues a halted run. Some runs can only be aborted.
+    private static Optional<String> continueCommand(Progress run) {
+        return run.choices().stream()
+                .filter(choice -> !choice.equals("abort"))
+                .findFirst()
+                .map(choice -> choice + " " + run.digest().brief());
+    }
+
+    private static boolean isAsker(Incoming incoming, Progress run) {
+        return run.request().origin().accounts().contains(incoming.account().toString());
+    }
+
+    private static String suggestCommand(String command, Progress run) {
+        return "For " + run.request().asker() + "'s plan \"" + run.plan().title() + "\", say `" + command + "`.";
+    }
+
+    private static Refusal adviseOnEach(
+            Stream<Progress> runs, String why, Function<Progress, String> line, String none) {
+        var lines = runs.map(line).collect(Collectors.joining("\n"));
+        return lines.isEmpty()
+                ? CommandRefusals.nothingDone(
+                        none, "Say `diagnose` to see how the cluster is, or `history` for the last plans.")
+                : CommandRefusals.nothingDone(why, lines);
+    }
+
+    /// The few questions that help most at this moment.
+    private List<CommandButton> suggestButtons(Incoming incoming) {
+        var clusters = rooms.clusters(incoming);
+        var ofRuns = openRuns(incoming)
+                .limit(1)
+                .flatMap(run -> Stream.of(
+                        "brief",
+                        (run.state() == RunState.WAITING ? "recheck " : "status ")
+                                + run.digest().brief()));
+        var questions = clusters.size() > 1
+                ? clusters.stream().map(name -> "diagnose on " + name)
+                : Stream.of("diagnose", "health");
+        return CommandButton.forCommands(Stream.of(ofRuns, questions, Stream.of("status"))
+                .flatMap(commands -> commands)
+                .limit(FEW)
+                .toList());
+    }
+
+    private Stream<Progress> openRuns(Incoming incoming) {
+        return rooms.clusters(incoming).stream().flatMap(cluster -> recorder.openRuns(cluster).stream());
+    }
+
+    /// `plan` is the beginning of a digest, or empty for all.
+    private Stream<Progress> openRuns(Incoming incoming, String plan) {
+        return openRuns(incoming).filter(run -> run.digest().hex().startsWith(plan));
+    }
+}

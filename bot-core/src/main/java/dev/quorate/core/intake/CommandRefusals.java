@@ -1,0 +1,59 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.People;
+
+/// The refusals that several commands share.
+final class CommandRefusals {
+    private static final int WHOLE_DIGEST = 64;
+    private static final int BRIEF_DIGEST = 8;
+
+    private CommandRefusals() {}
+
+    static Refusal nothingDone(String why, String instead) {
+        return new Refusal("I did nothing.", why, instead);
+    }
+
+    /// For a digest that names no open plan, or several.
+    static Refusal unknownPlan(String what, String digest, int found) {
+        return found == 0
+                ? new Refusal(
+                        what,
+                        "No open plan in this room begins with " + shortenDigest(digest) + ".",
+                        "Ask `status` to see the open plans.")
+                : new Refusal(what, "Several plans begin with " + digest + ".", "Type more of it.");
+    }
+
+    /// A button sends the whole digest. People know the plan by its beginning.
+    static String shortenDigest(String digest) {
+        return digest.length() == WHOLE_DIGEST ? digest.substring(0, BRIEF_DIGEST) : digest;
+    }
+
+    static Refusal unknownAccount(People.Account account) {
+        return unknownAccount("I did nothing.", account);
+    }
+
+    /// - `what`: what was not done
+    static Refusal unknownAccount(String what, People.Account account) {
+        if (account.by().isPresent()) {
+            return new Refusal(
+                    what,
+                    "You cannot speak as " + account.id()
+                            + " here: `allow-as` is off, or that name is not under `people`.",
+                    "Have them say it themselves.");
+        }
+        if (account.login().isPresent()) {
+            return new Refusal(
+                    what,
+                    "You are logged in as " + account.login().get() + ", and I do not know you as " + account.id()
+                            + ". One login is one person, also after `sudo` or `su`.",
+                    "Say it from your own login. If " + account.id()
+                            + " is yours, have it added to your `unix` under `people`.");
+        }
+        return new Refusal(
+                what,
+                "I do not know who " + account + " is.",
+                "Have `" + account.chat() + ": " + account.id()
+                        + "` added to a person under `people` in my configuration.");
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.planning.ClusterOverlap;
+import dev.quorate.core.planning.OverlapFinder;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.runner.RunQueue;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// Keeps one run per real cluster, where the configuration has one etcd under two entries. The recorded plans tell
+/// which runs may be on the same etcd. Such a run holds this entry too, until observations have told the two apart.
+/// So forgetting, as at a restart, can only make a run wait.
+public final class DuplicateClusterGuard {
+    private final RoomDirectory rooms;
+    private final RunRecorder recorder;
+    private final OverlapFinder overlaps;
+    private final Map<Set<ClusterName>, ClusterOverlap> known = new ConcurrentHashMap<>();
+
+    public DuplicateClusterGuard(RoomDirectory rooms, RunRecorder recorder, Clock clock) {
+        this.rooms = rooms;
+        this.recorder = recorder;
+        this.overlaps = new OverlapFinder(clock);
+    }
+
+    /// Compares this entry with each one whose open plan may be for the same etcd. A plan that still waits counts,
+    /// because it may be approved in the same second. It observes clusters, so call it outside of any lock.
+    void compareWithOthers(RunQueue queue, Fingerprint seen) throws InterruptedException {
+        var others = findSimilarRuns(queue, seen).stream()
+                .filter(run -> run.state().underWay() || !known.containsKey(clusterPair(queue, run)))
+                .map(DuplicateClusterGuard::clusterOf)
+                .distinct()
+                .flatMap(name -> rooms.findQueue(name).stream())
+                .toList();
+        var _ = BatchRunner.each(
+                others,
+                other -> known.merge(
+                        Set.of(queue.name(), other.name()),
+                        overlaps.compare(queue.cluster(), other.cluster()),
+                        (old, found) -> found instanceof ClusterOverlap.Unsure ? old : found));
+    }
+
+    /// Returns why no run can start here: one is under way on the same etcd through another entry. Observes
+    /// nothing.
+    Optional<Refusal> whyBusy(RunQueue queue, Fingerprint seen) {
+        return findSimilarRuns(queue, seen).stream()
+                .filter(run -> run.state().underWay())
+                .flatMap(run -> refusalFor(queue, seen, run).stream())
+                .findFirst();
+    }
+
+    private Optional<Refusal> refusalFor(RunQueue queue, Fingerprint seen, Progress run) {
+        var other = clusterOf(run);
+        if (rooms.findQueue(other).isEmpty()) {
+            return Optional.of(refuseAsBusy(
+                            queue,
+                            run,
+                            other + " had the same hosts as " + queue.name() + ", and has left my configuration.",
+                            "Put " + other + " back, reload me, and end that run."))
+                    .filter(_ -> shareFact("boot", seen, run.plan().fingerprint()));
+        }
+        var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
+        return switch (known.getOrDefault(clusterPair(queue, run), new ClusterOverlap.Unsure())) {
+            case ClusterOverlap.Apart _ -> Optional.empty();
+            case ClusterOverlap.Same(var why) ->
+                Optional.of(refuseAsBusy(
+                        queue, run, other + " is the same etcd as " + queue.name() + ": " + why + ".", instead));
+            case ClusterOverlap.Unsure _ ->
+                Optional.of(refuseAsBusy(
+                        queue, run, "I cannot tell " + other + " and " + queue.name() + " apart.", instead));
+        };
+    }
+
+    private static Refusal refuseAsBusy(RunQueue queue, Progress run, String same, String instead) {
+        return new Refusal(
+                "I did not start anything in " + queue.name() + ".",
+                same + " Run " + run.run() + " (plan " + run.digest() + ", "
+                        + run.state().word() + ") of " + clusterOf(run)
+                        + " holds the cluster. I allow one run at a time.",
+                instead);
+    }
+
+    private List<Progress> findSimilarRuns(RunQueue queue, Fingerprint seen) {
+        return recorder.openRuns().stream()
+                .filter(_ -> queue.cluster().names().isConfigured())
+                .filter(run -> !clusterOf(run).equals(queue.name()))
+                .filter(run -> mayBeSameEtcd(seen, run.plan()))
+                .toList();
+    }
+
+    /// Only machine ids are compared, because a host may have rebooted between the two observations.
+    private static boolean mayBeSameEtcd(Fingerprint seen, Plan plan) {
+        var planned = plan.fingerprint();
+        if (clusterId(seen).isPresent()
+                && clusterId(planned).isPresent()
+                && !clusterId(seen).equals(clusterId(planned))) {
+            return false;
+        }
+        return shareFact("machine", seen, planned)
+                || (clusterId(seen).map(plan.clusterId()::equals).orElseGet(() -> holdsLogOf(plan, seen))
+                        && Collections.disjoint(
+                                factsOfKind("machine", seen).keySet(),
+                                factsOfKind("machine", planned).keySet()));
+    }
+
+    private static boolean holdsLogOf(Plan plan, Fingerprint seen) {
+        return plan.start().seats().stream()
+                .anyMatch(seat -> factsOfKind("data", seen).values().stream()
+                        .anyMatch(data -> data.endsWith(" of " + seat.id())));
+    }
+
+    private static boolean shareFact(String kind, Fingerprint one, Fingerprint other) {
+        return !Collections.disjoint(
+                factsOfKind(kind, one).values(), factsOfKind(kind, other).values());
+    }
+
+    private static Map<String, String> factsOfKind(String kind, Fingerprint fingerprint) {
+        return fingerprint.facts().entrySet().stream()
+                .filter(fact -> fact.getKey().startsWith(kind + "/"))
+                .filter(fact -> !fact.getValue().equals(Fingerprint.NOT_REACHED))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Optional<ClusterId> clusterId(Fingerprint fingerprint) {
+        return ClusterId.parse(fingerprint.facts().getOrDefault("cluster", ""));
+    }
+
+    private static Set<ClusterName> clusterPair(RunQueue queue, Progress run) {
+        return Set.of(queue.name(), clusterOf(run));
+    }
+
+    private static ClusterName clusterOf(Progress run) {
+        return run.plan().ask().cluster();
+    }
+}

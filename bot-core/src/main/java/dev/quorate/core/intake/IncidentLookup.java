@@ -1,0 +1,49 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.incident.Incident;
+import dev.quorate.core.incident.IncidentId;
+import dev.quorate.core.notice.HistoryText;
+import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.port.IncidentJournal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.recording.RunRecorder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the incidents of the audit record that a room may see.
+public record IncidentLookup(IncidentJournal incidents, RoomDirectory rooms, RunRecorder recorder) {
+
+    /// The newest of a cluster, with those in which the bot could not reach the room's clusters.
+    List<IncidentSummary> listNewest(Incoming incoming, ClusterName cluster) {
+        return Stream.of(cluster.value(), "")
+                .flatMap(name -> incidents.of(name).stream().limit(HistoryText.MOST_INCIDENTS))
+                .map(this::read)
+                .filter(incident -> rooms.mayShow(incoming, incident))
+                .sorted(Comparator.comparing(
+                                (Incident incident) -> incident.opened().since())
+                        .reversed())
+                .limit(HistoryText.MOST_INCIDENTS)
+                .map(incident -> new IncidentSummary(incident, List.of()))
+                .toList();
+    }
+
+    Optional<IncidentSummary> findById(Incoming incoming, String word) {
+        return incidents.all().stream()
+                .filter(id -> id.isMeantBy(word))
+                .map(this::read)
+                .filter(incident -> rooms.mayShow(incoming, incident))
+                .findFirst()
+                .map(incident -> new IncidentSummary(
+                        incident,
+                        incident.plans().stream()
+                                .map(plan -> recorder.progress(plan.run()))
+                                .toList()));
+    }
+
+    private Incident read(IncidentId id) {
+        return new Incident(incidents.entries(id));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.network.RateLimiter;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Keeps one person, or a program with a person's account, from making all others wait. Messages over the limit are
+/// not stored or answered and have no effect. It is checked before any write, because all users share the store.
+public final class MessageThrottle {
+    /// Unknown accounts are counted too, and there may be any number of them.
+    private static final int MOST = 10_000;
+
+    private static final Duration BETWEEN_WORDS = Duration.ofMinutes(1);
+
+    private final RateLimit rateLimit;
+    private final People people;
+    private final Clock clock;
+    private final Map<String, Used> used = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Used> eldest) {
+            return size() > MOST;
+        }
+    };
+
+    /// `told`: when the user was last warned about the limit
+    private record Used(RateLimiter limiter, Optional<Instant> told) {}
+
+    public sealed interface Admission {}
+
+    public record Yes() implements Admission {}
+
+    /// - `word`: the refusal to send; empty if one was sent a moment ago
+    public record No(Optional<Refusal> word) implements Admission {}
+
+    public MessageThrottle(RateLimit rateLimit, People people, Clock clock) {
+        this.rateLimit = rateLimit;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    /// `waits`: the sender is waiting for an answer and must be notified of every refusal.
+    public Admission admit(Incoming incoming, boolean waits) {
+        var account = incoming.account();
+        return admit(
+                people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account),
+                waits);
+    }
+
+    private synchronized Admission admit(String who, boolean waits) {
+        var now = clock.steady().now();
+        var before = used.computeIfAbsent(
+                who, _ -> new Used(new RateLimiter(rateLimit.each(), rateLimit.atOnce()), Optional.empty()));
+        if (before.limiter().tryTake(now)) {
+            return new Yes();
+        }
+        if (!waits
+                && before.told()
+                        .filter(at -> now.isBefore(at.plus(BETWEEN_WORDS)))
+                        .isPresent()) {
+            return new No(Optional.empty());
+        }
+        used.put(who, new Used(before.limiter(), Optional.of(now)));
+        return new No(Optional.of(new Refusal(
+                "I ignored this.",
+                "You said more than " + rateLimit.atOnce() + " things at once, and others wait meanwhile.",
+                "Say it again more slowly: I accept one every "
+                        + rateLimit.each().toSeconds() + " s until you have been quiet for a while.")));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.runner.ApproverVerifier;
+import java.util.Optional;
+
+/// Answers `page`. Speaking in a room proves that it is the person's room, so the link opens that room's clusters.
+public final class PageLinkHandler {
+
+    private final RoomDirectory rooms;
+    private final People people;
+    private final ApproverVerifier accounts;
+    private final Notifier notifier;
+    private volatile Optional<Entrance> entrance = Optional.empty();
+
+    public PageLinkHandler(RoomDirectory rooms, People people, ApproverVerifier accounts, Notifier notifier) {
+        this.rooms = rooms;
+        this.people = people;
+        this.accounts = accounts;
+        this.notifier = notifier;
+    }
+
+    public void enable(Entrance page) {
+        entrance = Optional.of(page);
+    }
+
+    void answer(Incoming incoming) {
+        var reply = findObjection(incoming).<Notice>map(Notice.Refused::new).or(() -> sendLink(incoming));
+        reply.ifPresent(notice -> notifier.tell(incoming.place(), notice));
+    }
+
+    private Optional<Refusal> findObjection(Incoming incoming) {
+        if (people.whois(incoming.account()).isEmpty()) {
+            return Optional.of(CommandRefusals.unknownAccount(incoming.account()));
+        }
+        if (entrance.isEmpty()) {
+            return refusal(
+                    "My web page is off.",
+                    "Whoever runs me can switch it on with `http.listen`. Beyond loopback it also needs `http.url`.");
+        }
+        if (rooms.queuesInRoom(incoming.place().room()).isEmpty()) {
+            return refusal(
+                    "A link opens the clusters of the room in which you ask for it. No cluster is bound to this room.",
+                    "Say `page` in a cluster's room. Only you will see the link.");
+        }
+        return accounts.refusalForAsker(incoming.account(), incoming.place());
+    }
+
+    /// Returns what is left to say where the person asked.
+    private Optional<Notice> sendLink(Incoming incoming) {
+        var url =
+                entrance.orElseThrow().link(incoming.account(), incoming.place().room());
+        var words = "This link shows you the clusters of this room. It works once, within " + Entrance.VALID.toMinutes()
+                + " minutes. Do not pass it on.";
+        return notifier.chatAt(incoming.place())
+                .flatMap(chat -> chat.sendPrivateLink(incoming.place(), words, new Sheet.Link("Open the page", url)));
+    }
+
+    private static Optional<Refusal> refusal(String why, String instead) {
+        return Optional.of(new Refusal("I made no link.", why, instead));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Decides when a plan expires: at the time on its card, or earlier if its time has really elapsed since it was
+/// posted. Neither setting the wall clock back nor a restart extends it. A plan posted in the future is expired.
+public final class PlanExpiry {
+    private static final Duration JUMP = Duration.ofSeconds(5);
+
+    private final Clock clock;
+    private final Map<RunId, Duration> ends = new HashMap<>();
+
+    /// The time of day from which `elapsed` counts. It moves only if the wall clock is set.
+    private volatile Instant origin;
+
+    public PlanExpiry(Clock clock) {
+        this.clock = clock;
+        this.origin = clockOrigin();
+    }
+
+    /// Runs `work` if the wall clock has jumped since the last call. That is the only trace that a process has of
+    /// being put back with its machine's memory. If `work` throws, the next call runs it again.
+    void ifClockJumped(Runnable work) {
+        var now = clockOrigin();
+        if (Duration.between(origin, now).abs().compareTo(JUMP) > 0) {
+            work.run();
+        }
+        origin = now;
+    }
+
+    private Instant clockOrigin() {
+        return clock.now().minus(clock.elapsed());
+    }
+
+    /// Forgets all other runs and pins the deadline of each of these, so that setting the clock back later gives a
+    /// paused run no extra time.
+    synchronized void trackOnly(Collection<Progress> open) {
+        ends.keySet().retainAll(open.stream().map(Progress::run).toList());
+        open.forEach(this::deadline);
+    }
+
+    synchronized boolean isExpired(Progress plan) {
+        return !plan.request().isOpen(clock.now()) || clock.elapsed().compareTo(deadline(plan)) >= 0;
+    }
+
+    private Duration deadline(Progress plan) {
+        return ends.computeIfAbsent(plan.run(), _ -> deadline(plan.request()));
+    }
+
+    /// Uses elapsed time if the machine has not rebooted since the plan was posted. Otherwise only the wall clock is
+    /// available.
+    private Duration deadline(Request request) {
+        var origin = request.origin();
+        var most = request.rule().expires();
+        if (!origin.boot().isEmpty() && origin.boot().equals(clock.boot())) {
+            return origin.elapsed().plus(most);
+        }
+        var left = Duration.between(clock.now(), request.expires());
+        return clock.elapsed().plus(left.compareTo(most) < 0 ? left : most);
+    }
+}

@@ -1,0 +1,190 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Origin;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.planning.EarlierDenials;
+import dev.quorate.core.planning.PlanFactory;
+import dev.quorate.core.planning.RequestPlanner;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.recording.EndpointChooser;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RevisionTracker;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.runner.RunQueue;
+import dev.quorate.core.snapshot.SnapshotProvider;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Turns a request into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
+public record PlanRequestHandler(
+        PlanFactory planning,
+        RoomDirectory rooms,
+        DuplicateClusterGuard duplicates,
+        RunRecorder recorder,
+        Notifier notifier,
+        EndpointChooser endpointChooser,
+        Supplier<SnapshotProvider> snapshots,
+        People people,
+        ApprovalPolicy policy,
+        Store store,
+        Clock clock) {
+
+    void handle(Incoming incoming, ParsedCommand.PlanRequest planRequest) throws InterruptedException {
+        var person = people.whois(incoming.account());
+        if (person.isEmpty() && !planRequest.preview()) {
+            notifier.refuseToAsker(incoming, CommandRefusals.unknownAccount(incoming.account()));
+            return;
+        }
+        switch (rooms.findCluster(incoming, planRequest.cluster())) {
+            case RoomDirectory.NotFound(var refusal) -> notifier.refuseInRoom(incoming, refusal);
+            case RoomDirectory.Found(var queue) -> handle(incoming, planRequest, person, queue);
+        }
+    }
+
+    private void handle(
+            Incoming incoming, ParsedCommand.PlanRequest planRequest, Optional<Person> person, RunQueue queue)
+            throws InterruptedException {
+        var taken = planRequest.preview() ? Optional.<Refusal>empty() : queue.whyCannotStart();
+        if (taken.isPresent()) {
+            notifier.refuseInRoom(incoming, taken.get());
+            return;
+        }
+        var supplied = obtainSnapshot(incoming, planRequest, queue.name(), person.isPresent());
+        if (supplied instanceof SnapshotProvider.Failed(var refusal)) {
+            notifier.refuseInRoom(incoming, refusal);
+            return;
+        }
+        var attempt = plan(planRequest, person.map(Person::name).orElse("nobody"), queue);
+        var denials = new EarlierDenials(recorder, clock);
+        switch (supplied.applyTo(attempt.planned())) {
+            case Refusal refusal -> explainRefusal(incoming, refusal, queue, attempt.seen(), person.isPresent());
+            case Plan plan when planRequest.preview() -> preview(incoming, denials.addTo(plan, incoming.text()));
+            case Plan plan -> propose(incoming, denials.addTo(plan, incoming.text()), queue);
+        }
+    }
+
+    /// Gets the snapshot that the request names, before the cluster is observed. A stranger's preview fetches
+    /// nothing. A script takes the first answer for the last, so it is told no progress.
+    private SnapshotProvider.Result obtainSnapshot(
+            Incoming incoming, ParsedCommand.PlanRequest planRequest, ClusterName cluster, boolean isKnown)
+            throws InterruptedException {
+        if (!(planRequest.slots().get("SNAPSHOT") instanceof Ask.ForName(var word)) || !isKnown) {
+            return new SnapshotProvider.Ready(List.of());
+        }
+        return snapshots.get().obtain(cluster, word, text -> {
+            if (!notifier.isLive(incoming.place())) {
+                notifier.answerInRoom(incoming, text);
+            }
+        });
+    }
+
+    private synchronized void propose(Incoming incoming, Plan plan, RunQueue queue) {
+        recorder.openRuns(queue.name()).stream()
+                .filter(run -> run.state() == RunState.WAITING
+                        && run.request().isOpen(clock.now())
+                        && isSamePlan(run.plan(), plan))
+                .filter(run -> run.places().stream()
+                        .anyMatch(place -> place.room().equals(incoming.place().room())))
+                .findFirst()
+                .ifPresentOrElse(
+                        run -> notifier.tell(
+                                incoming.place(),
+                                new Notice.AlreadyAsked(Card.of(run, endpointChooser.chooseEndpoint(run)))),
+                        () -> recorder.propose(
+                                toRequest(plan, incoming), incoming.place(), mirrorPlaces(queue, incoming)));
+    }
+
+    /// Compares the titles, which name the member however it was typed, and the fingerprints: a plan for a cluster
+    /// that has changed since would be void.
+    private static boolean isSamePlan(Plan waiting, Plan asked) {
+        return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
+    }
+
+    private void explainRefusal(
+            Incoming incoming, Refusal refusal, RunQueue queue, ClusterState observed, boolean mayReadLogs) {
+
+        var seen = OpenRuns.addTo(observed, recorder);
+        var advisor = new Advisor(planning.forAdvice(queue.cluster(), clock, Purpose.Effort.LIGHT), seen);
+        var advice = advisor.advise();
+        var findings = advice.findings().stream()
+                .filter(Finding::matters)
+                .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
+                .toList();
+        notifier.tell(
+                incoming.place(),
+                new Notice.Refused(advisor.completeRefusal(refusal, advice), Notice.Audience.ROOM, findings));
+    }
+
+    private RequestPlanner.Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, RunQueue queue)
+            throws InterruptedException {
+        var planner = new RequestPlanner(planning, queue.cluster(), store.disk(), clock);
+        var seen = planner.observe(planRequest);
+        if (!planRequest.preview()) {
+            duplicates.compareWithOthers(queue, seen.fingerprint());
+            var busy = duplicates.whyBusy(queue, seen.fingerprint());
+            if (busy.isPresent()) {
+                return new RequestPlanner.Attempt(busy.get(), seen);
+            }
+        }
+        var withPast = new RevisionTracker(store.sightings(), recorder.lineages())
+                .addPastAndSave(seen.with(snapshots.get().scheduleState(queue.name())), queue.inventory());
+        return planner.plan(planRequest, asker, seen, withPast);
+    }
+
+    private void preview(Incoming incoming, Plan plan) {
+        var proposed = new Entry(
+                new RunId("preview"),
+                1,
+                clock.now(),
+                new RunEvent.Proposed(toRequest(plan, incoming), incoming.place()));
+        var progress = Progress.of(List.of(proposed));
+        notifier.tell(
+                incoming.place(),
+                new Notice.PlanPreviewed(Card.of(progress, endpointChooser.chooseEndpoint(progress))));
+    }
+
+    /// Leaves out chats that are not connected, so that the audit record does not claim that they showed the plan.
+    private List<Place> mirrorPlaces(RunQueue queue, Incoming incoming) {
+        return queue.mirrorPlaces(incoming.place()).stream()
+                .filter(notifier::hasChatFor)
+                .toList();
+    }
+
+    private Request toRequest(Plan plan, Incoming incoming) {
+
+        var accounts = Stream.concat(
+                        Stream.of(incoming.account()),
+                        people.accounts(plan.ask().asker()).stream()
+                                .sorted(Comparator.comparing(People.Account::toString)))
+                .map(People.Account::toString)
+                .distinct()
+                .toList();
+        return Request.of(plan, policy, clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
+    }
+}

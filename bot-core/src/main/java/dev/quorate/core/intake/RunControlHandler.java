@@ -1,0 +1,278 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.runner.ApproverVerifier;
+import dev.quorate.core.runner.RunQueue;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Handles commands to a run that is under way: stop, resume, retry, abort. They must come from its asker or from
+/// somebody who may approve it.
+public final class RunControlHandler {
+    private final RoomDirectory rooms;
+    private final RunRecorder recorder;
+    private final Notifier notifier;
+    private final People people;
+    private final ApproverVerifier approvers;
+    private final PlanExpiry expiry;
+    private final Clock clock;
+    /// Numbers the commands as they arrive.
+    private final AtomicLong received = new AtomicLong();
+    /// The number of each open run's latest stop.
+    private final Map<RunId, Long> stops = new HashMap<>();
+
+    public RunControlHandler(
+            RoomDirectory rooms,
+            RunRecorder recorder,
+            Notifier notifier,
+            People people,
+            ApproverVerifier approvers,
+            PlanExpiry expiry,
+            Clock clock) {
+        this.rooms = rooms;
+        this.recorder = recorder;
+        this.notifier = notifier;
+        this.people = people;
+        this.approvers = approvers;
+        this.expiry = expiry;
+        this.clock = clock;
+    }
+
+    void handle(Incoming incoming, ParsedCommand.RunControl control) throws InterruptedException {
+        var number = received.incrementAndGet();
+        handle(incoming, control, number, refusalFor(incoming, control));
+    }
+
+    /// Looks up the account, outside of the lock. A stop needs no lookup: it must be quick, and does no harm.
+    private Optional<Refusal> refusalFor(Incoming incoming, ParsedCommand.RunControl control) {
+        return control.order() == ParsedCommand.RunAction.STOP
+                ? Optional.empty()
+                : people.whois(incoming.account())
+                        .flatMap(_ -> approvers
+                                .refusalFor(incoming.account(), incoming.place())
+                                .or(() -> refuseIfUnreadable(incoming, control)))
+                        .map(doubt -> CommandRefusals.nothingDone(doubt.why(), doubt.instead()));
+    }
+
+    /// Before the first change these commands count as consent to the plan, so the sender must be able to read it.
+    private Optional<Refusal> refuseIfUnreadable(Incoming incoming, ParsedCommand.RunControl control) {
+        var word = commandWord(control.order());
+        return control.order() != ParsedCommand.RunAction.ABORT
+                        && findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
+                ? queue.activeRun()
+                        .filter(run -> !run.touched())
+                        .flatMap(run ->
+                                notifier.whyPlanUnreadable(run, incoming.place().chat()))
+                        .map(why -> CommandRefusals.nothingDone(
+                                "Not all of the plan can be read here: " + why + ".",
+                                "Read it when it is in the thread, then say `" + word + "` again."))
+                : Optional.empty();
+    }
+
+    private synchronized void handle(
+            Incoming incoming, ParsedCommand.RunControl control, long number, Optional<Refusal> doubt)
+            throws InterruptedException {
+        // A stop does no harm and must not wait until somebody has left their sudo shell.
+        var person = people.whois(
+                control.order() == ParsedCommand.RunAction.STOP
+                        ? incoming.account().withoutLogin()
+                        : incoming.account());
+        if (person.isEmpty()) {
+            notifier.refuseToAsker(incoming, CommandRefusals.unknownAccount(incoming.account()));
+            return;
+        }
+        switch (findQueue(incoming, control)) {
+            case RoomDirectory.NotFound(var refusal) -> notifier.refuse(incoming, refusal);
+            case RoomDirectory.Found(var queue) -> {
+                var holder = queue.activeRun();
+                var refusal = holder.isEmpty()
+                        ? Optional.of(refuseNoRun(queue))
+                        : findObjection(holder.get(), control.order(), person.get(), number)
+                                .or(() -> refuseAskerAlone(holder.get(), control.order(), person.get()))
+                                .or(() -> refuseSharedLogin(holder.get(), control.order(), person.get(), incoming))
+                                .or(() -> doubt)
+                                .or(() -> refuseIfOvertaken(holder.get(), control.order(), number));
+                if (refusal.isPresent()) {
+                    notifier.refuse(incoming, refusal.get());
+                } else {
+                    carryOut(incoming, queue, holder.orElseThrow(), control.order(), person.get());
+                }
+            }
+        }
+    }
+
+    /// Checks whether the addressed run is running and has no pending stop on record.
+    boolean isStillRunning(Incoming incoming, ParsedCommand.RunControl control) {
+        return findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
+                && queue.activeRun()
+                        .filter(run -> run.state() == RunState.RUNNING && !run.stopAsked())
+                        .isPresent();
+    }
+
+    /// Checks whether the run's record has a stop from this person, or a command that may have come after it.
+    boolean hasLaterCommand(Incoming incoming, ParsedCommand.RunControl control) {
+        var name = people.whois(incoming.account()).map(Person::name);
+        return findQueue(incoming, control) instanceof RoomDirectory.Found(var queue)
+                && queue.activeRun().stream()
+                        .flatMap(run -> recorder.entries(run.run()).stream())
+                        .map(Entry::event)
+                        .anyMatch(event -> event instanceof RunEvent.Resumed
+                                || event instanceof RunEvent.RetryAsked
+                                || event instanceof RunEvent.AbortAsked
+                                || (event instanceof RunEvent.StopAsked(var person, _)
+                                        && name.equals(Optional.of(person))));
+    }
+
+    private static Refusal refuseNoRun(RunQueue queue) {
+        return CommandRefusals.nothingDone(
+                "No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
+    }
+
+    /// Finds the cluster that a command is for. A named plan selects only the cluster that it holds: a button on an
+    /// old card means that card's run. A bare `stop` goes to the room's only run, because it does no harm. Other
+    /// bare commands do not, because they may have been meant for a run that has just ended.
+    private RoomDirectory.Lookup findQueue(Incoming incoming, ParsedCommand.RunControl control) {
+        var held = findBusyQueues(incoming, control);
+        if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.RunAction.STOP)) {
+            return new RoomDirectory.Found(held.getFirst());
+        }
+        return control.plan()
+                .<RoomDirectory.Lookup>map(plan -> new RoomDirectory.NotFound(
+                        held.isEmpty()
+                                ? CommandRefusals.nothingDone(
+                                        "No run of plan " + CommandRefusals.shortenDigest(plan) + " is under way here.",
+                                        "Ask `status` to see the open plans.")
+                                : CommandRefusals.unknownPlan("I did nothing.", plan, held.size())))
+                .orElseGet(() -> rooms.findCluster(incoming, control.cluster()));
+    }
+
+    private List<RunQueue> findBusyQueues(Incoming incoming, ParsedCommand.RunControl control) {
+        return rooms.queuesFor(incoming, control.cluster()).stream()
+                .filter(queue -> queue.activeRun()
+                        .filter(run -> control.plan().stream().allMatch(run.digest()::startsWith))
+                        .isPresent())
+                .toList();
+    }
+
+    private Optional<Refusal> findObjection(Progress run, ParsedCommand.RunAction action, Person person, long number) {
+        if (!run.request().rule().allows(person)
+                && !person.name().equals(run.request().asker())) {
+            return Optional.of(CommandRefusals.nothingDone(
+                    person.name() + " neither asked for this run nor may approve it.",
+                    "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
+        }
+        // Remember even a stop that comes too late to stop anything: it is still the latest command.
+        if (action == ParsedCommand.RunAction.STOP) {
+            stops.keySet()
+                    .retainAll(recorder.openRuns().stream().map(Progress::run).toList());
+            stops.put(run.run(), number);
+        }
+        var fits = switch (action) {
+            // A supporter can withdraw their support even while the run is paused.
+            case STOP ->
+                run.state() == RunState.RUNNING
+                        || (!run.touched() && run.support().people().containsKey(person.name()));
+            case RESUME -> run.state() == RunState.STOPPED;
+            case RETRY -> run.state() == RunState.NEEDS_PERSON;
+            case ABORT -> run.state() == RunState.STOPPED || run.state() == RunState.NEEDS_PERSON;
+        };
+        return fits
+                ? Optional.empty()
+                : Optional.of(CommandRefusals.nothingDone(
+                        "The run is " + run.word() + ", so `" + commandWord(action) + "` does not apply.",
+                        run.choices().isEmpty()
+                                ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
+                                : "Say `" + String.join("` or `", run.choices()) + "`."));
+    }
+
+    /// Refuses the command if it must come from somebody other than the asker.
+    private Optional<Refusal> refuseAskerAlone(Progress run, ParsedCommand.RunAction action, Person person) {
+        return isConsent(action) && person.name().equals(run.request().asker())
+                ? ApprovalEligibility.refuseAskerAlone(
+                        run.request(), run.support(), run.touched(), expiry.isExpired(run), commandWord(action))
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> refuseSharedLogin(
+            Progress run, ParsedCommand.RunAction action, Person person, Incoming incoming) {
+        var account = incoming.account().toString();
+        return isConsent(action)
+                ? ApprovalEligibility.refuseSharedLogin(
+                        run.request(), run.votes(), run.support(), person.name(), account)
+                : Optional.empty();
+    }
+
+    private static boolean isConsent(ParsedCommand.RunAction action) {
+        return action == ParsedCommand.RunAction.RESUME || action == ParsedCommand.RunAction.RETRY;
+    }
+
+    /// Refuses a command that a later stop overtook during a slow account lookup. The run must stay stopped.
+    private Optional<Refusal> refuseIfOvertaken(Progress run, ParsedCommand.RunAction action, long number) {
+        return action != ParsedCommand.RunAction.STOP && stops.getOrDefault(run.run(), number) > number
+                ? Optional.of(CommandRefusals.nothingDone(
+                        "Somebody said `stop` in the meantime.",
+                        "Say `" + commandWord(action) + "` again if you still mean it."))
+                : Optional.empty();
+    }
+
+    private void carryOut(
+            Incoming incoming, RunQueue queue, Progress run, ParsedCommand.RunAction action, Person person)
+            throws InterruptedException {
+        var account = incoming.account().toString();
+        var event = switch (action) {
+            case STOP -> new RunEvent.StopAsked(person.name(), account);
+            case RESUME -> new RunEvent.Resumed(person.name(), account);
+            case RETRY -> new RunEvent.RetryAsked(person.name(), account);
+            case ABORT -> new RunEvent.AbortAsked(person.name(), account);
+        };
+        // The state right after the command. The run may have moved on by the time somebody reads it.
+        RunState state;
+        if (action == ParsedCommand.RunAction.STOP) {
+            var received = recorder.appendIfOpen(run.run(), event);
+            if (received.isEmpty()) {
+                notifier.refuse(incoming, refuseNoRun(queue));
+                return;
+            }
+            state = received.get().state();
+        } else if (ApprovalDecision.of(run.request(), run.votes(), clock.now())
+                instanceof ApprovalDecision.Permitted(var permit)) {
+            queue.awaitIdle(Duration.ofSeconds(5));
+            state = queue.execute(permit, run.run(), event).state();
+        } else {
+            notifier.refuse(
+                    incoming,
+                    CommandRefusals.nothingDone(
+                            "The votes in my record do not permit this run any more.", "Ask for a new plan."));
+            return;
+        }
+        if (!notifier.showsRun(run, incoming.place())) {
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + commandWord(action)));
+        }
+    }
+
+    private static String commandWord(ParsedCommand.RunAction action) {
+        return action.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalPolicy;
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Optional;
+
+/// Resumes the open runs of the audit record after a start or a store failure. Each is reported in its room, checked
+/// again, and continued unless a person must decide. Nothing is replayed; a run continues with an observation.
+public record RunResumer(
+        RoomDirectory rooms,
+        RunRecorder recorder,
+        VoteHandler votes,
+        ApprovalPolicy policy,
+        PlanExpiry expiry,
+        Clock clock) {
+    private static final String AWAY = "I was away. ";
+
+    /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
+    public void resumeAll(RecordContinuity continuity, Runnable handleStops) {
+        if (continuity == RecordContinuity.WENT_BACK) {
+            recorder.loadOpenRuns().forEach(this::closeAsOutdated);
+            handleStops.run();
+            return;
+        }
+        var resumable = recorder.loadOpenRuns().stream()
+                .flatMap(found -> prepareResume(found).stream())
+                .toList();
+        handleStops.run();
+        resumable.forEach(Runnable::run);
+        // A plan with all its approvals waits for nobody: the crash came between its last vote and its start.
+        votes.applyRecordedVotes();
+        if (continuity == RecordContinuity.UNKNOWN) {
+            votes.dropApprovals("I was restarted");
+        }
+    }
+
+    /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open
+    /// for a person, because `abort` would undo steps of a repair that has long been finished.
+    private void closeAsOutdated(Progress found) {
+        var consequence = found.touched()
+                ? " It may lack later steps of this run, so I neither continue nor undo it. Say `diagnose` to see how"
+                        + " the cluster is."
+                : " It may lack a later denial, `stop` or step of this plan. Say `diagnose`, and ask again if the plan"
+                        + " is still needed.";
+        var state = found.touched() ? RunState.FAILED : RunState.VOID;
+        recorder.append(found.run(), new RunEvent.Closed(state, Card.OLDER_COPY + consequence));
+    }
+
+    /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so
+    /// that two callers cannot pick the same run.
+    public synchronized void resumeAbandoned() {
+        for (var queue : rooms.queues()) {
+            queue.findAbandonedRun()
+                    .ifPresent(found -> permitOrClose(found)
+                            .ifPresent(permit -> queue.execute(
+                                    permit, found.run(), recoveredEvent(found, "My record could not be written. "))));
+        }
+    }
+
+    /// Reports the run's last state. Returns the task that continues it, if any.
+    private Optional<Runnable> prepareResume(Progress found) {
+        var queue = rooms.findQueue(found.plan().ask().cluster());
+        var resumable = found.state() == RunState.RUNNING || found.state() == RunState.PAUSED;
+        if (queue.isPresent() && resumable && !found.touched() && expiry.isExpired(found)) {
+            handOver(
+                    recorder.append(found.run(), recoveredEvent(found, AWAY)),
+                    "The plan was approved until " + Utc.day(found.request().expires())
+                            + ", and nothing had been changed by then. To continue, somebody other than "
+                            + found.request().asker() + " must agree.",
+                    List.of("retry", "abort"));
+            return Optional.empty();
+        }
+        if (queue.isPresent() && resumable) {
+            return permitOrClose(found).map(permit -> {
+                recorder.append(found.run(), recoveredEvent(found, AWAY));
+                return () -> queue.get().execute(permit, found.run());
+            });
+        }
+        var now = recorder.append(found.run(), recoveredEvent(found, AWAY));
+        if (now.state() == RunState.WAITING) {
+            reviewWaitingPlan(now);
+        } else if (queue.isEmpty()) {
+            handOver(
+                    now,
+                    "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).",
+                    List.of());
+        } else if (now.choices().isEmpty()) {
+            handOver(
+                    now,
+                    "Its cluster is in my configuration again." + HaltedRunText.ofAbort(now),
+                    List.of("retry", "abort"));
+        }
+        return Optional.empty();
+    }
+
+    private static RunEvent recoveredEvent(Progress found, String why) {
+        return new RunEvent.Recovered(why + HaltedRunText.found(found));
+    }
+
+    /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.
+    private Optional<Permit> permitOrClose(Progress found) {
+        if (ApprovalDecision.of(found.request(), found.votes(), clock.now())
+                instanceof ApprovalDecision.Permitted(var permit)) {
+            return Optional.of(permit);
+        }
+        recorder.append(
+                found.run(),
+                new RunEvent.Closed(
+                        RunState.FAILED,
+                        "The votes in my record do not permit this run. I leave everything as it is. "
+                                + HaltedRunText.of(found)));
+        return Optional.empty();
+    }
+
+    /// Voids a waiting plan whose rule has changed, because its card may promise what a stricter rule forbids. If the
+    /// rule is the same, reviews the votes, because the configured people may have changed.
+    private void reviewWaitingPlan(Progress waiting) {
+        var risk = waiting.plan().risk();
+        if (!policy.ruleFor(waiting.plan()).equals(waiting.request().rule())) {
+            var why = "The approval rule for " + risk.word() + " plans changed while this plan waited. Nothing was"
+                    + " changed. Ask again for a plan under the current rule.";
+            recorder.append(waiting.run(), new RunEvent.Closed(RunState.VOID, why));
+        } else {
+            votes.reviewVotes(waiting);
+        }
+    }
+
+    private void handOver(Progress progress, String why, List<String> choices) {
+        recorder.append(progress.run(), new RunEvent.NeedsPerson(why, choices));
+    }
+}

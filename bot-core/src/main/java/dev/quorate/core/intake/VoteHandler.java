@@ -1,0 +1,342 @@
+package dev.quorate.core.intake;
+
+import dev.quorate.core.approval.ApprovalDecision;
+import dev.quorate.core.approval.ApprovalEligibility;
+import dev.quorate.core.approval.ConsentFacts;
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.Sentences;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.recording.Notifier;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.runner.ApproverVerifier;
+import dev.quorate.core.runner.RunQueue;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/// Handles votes on posted plans, one at a time, so that two final votes cannot both start a run. Each vote is
+/// recorded before it has any effect, and each refusal is recorded once with its reason.
+///
+/// Where the vote was cast, only the voter sees a refusal. Terminals and the run's other chats see who tried what. A
+/// vote that matches no plan gets an answer but creates no event.
+public record VoteHandler(
+        RoomDirectory rooms,
+        DuplicateClusterGuard duplicates,
+        RunRecorder recorder,
+        Notifier notifier,
+        People people,
+        ApproverVerifier approvers,
+        PlanExpiry expiry,
+        Clock clock) {
+
+    /// Looks up people and clusters first, outside the lock, so that a slow chat or host blocks nobody.
+    void approve(Incoming incoming, ParsedCommand.Approve said) throws InterruptedException {
+        var run = findWaitingPlan(incoming, said.plan());
+        if (run.isPresent()) {
+            var plan = run.get().plan();
+            duplicates.compareWithOthers(rooms.findQueue(plan.ask().cluster()).orElseThrow(), plan.fingerprint());
+        }
+        var facts = run.map(plan -> approvers.collectFacts(plan, rooms.roomsOf(plan), incoming))
+                .orElseGet(() -> approvers.collectFacts(incoming, Optional.of("its card is on its way")));
+        approve(incoming, said, facts);
+    }
+
+    private synchronized void approve(Incoming incoming, ParsedCommand.Approve said, ConsentFacts facts) {
+        if (answerIfCounted(incoming, said.plan())) {
+            return;
+        }
+        withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
+            var current = dropLapsedVotes(progress, facts);
+            var account = incoming.account().toString();
+            var vote =
+                    new Vote.Yes(person.name(), account, progress.digest(), clock.now(), said.reason(), said.cluster());
+            castVote(incoming, current, person, vote, facts);
+        });
+    }
+
+    private Optional<Progress> findWaitingPlan(Incoming incoming, String digest) {
+        var here = people.whois(incoming.account()).isEmpty()
+                ? List.<Progress>of()
+                : recorder.findOpenRuns(digest, rooms.clusters(incoming));
+        return here.size() == 1 && here.getFirst().state() == RunState.WAITING
+                ? Optional.of(here.getFirst())
+                : Optional.empty();
+    }
+
+    void deny(Incoming incoming, ParsedCommand.Deny said) {
+        var facts = approvers.collectFacts(incoming, Optional.empty());
+        withWaitingPlan(incoming, said.plan(), facts, (progress, person) -> {
+            var account = incoming.account().toString();
+            var vote = new Vote.No(person.name(), account, progress.digest(), clock.now(), said.reason());
+            castVote(incoming, progress, person, vote, facts);
+        });
+    }
+
+    void withdraw(Incoming incoming, ParsedCommand.Withdraw said) {
+        withWaitingPlan(
+                incoming, said.plan(), approvers.collectFacts(incoming, Optional.empty()), (progress, person) -> {
+                    if (!person.name().equals(progress.request().asker())) {
+                        var refusal = new Refusal(
+                                "Plan " + said.plan() + " was not withdrawn.",
+                                "Only " + progress.request().asker() + " asked for it.",
+                                "Say `deny " + said.plan() + " because ...`.");
+                        refuse(incoming, progress, person.name(), refusal);
+                    } else {
+                        recorder.append(
+                                progress.run(),
+                                new RunEvent.Closed(RunState.DENIED, person.name() + " withdrew the plan."));
+                        if (!notifier.showsRun(progress, incoming.place())) {
+                            notifier.answerAsker(incoming, "Plan " + progress.digest() + " is withdrawn.");
+                        }
+                    }
+                });
+    }
+
+    /// Closes the plans that were not decided in time.
+    public synchronized void closeExpiredPlans() {
+        var open = recorder.openRuns();
+        expiry.trackOnly(open);
+        open.stream()
+                .filter(progress -> progress.state() == RunState.WAITING)
+                .filter(expiry::isExpired)
+                .forEach(progress -> recorder.append(
+                        progress.run(),
+                        new RunEvent.Closed(
+                                RunState.EXPIRED, describeExpiry(progress) + ". Ask again for a new plan.")));
+        expiry.ifClockJumped(
+                () -> dropApprovals("my clock jumped, as it does when a machine is resumed from a snapshot"));
+    }
+
+    /// Drops the approvals of all waiting plans. Whoever gave one may have denied the plan in a part of the audit
+    /// record that is lost.
+    ///
+    /// - `what`: a clause that says what has happened since the votes
+    synchronized void dropApprovals(String what) {
+        for (var run : recorder.openRuns()) {
+            if (run.state() == RunState.WAITING && !expiry.isExpired(run)) {
+                for (var vote : run.votes()) {
+                    var why = vote.person() + " must approve again, because " + what + ".";
+                    recorder.append(run.run(), new RunEvent.VoteLapsed(vote.person(), vote.account(), why));
+                }
+            }
+        }
+    }
+
+    private String describeExpiry(Progress progress) {
+        var request = progress.request();
+        return clock.now().isBefore(request.posted())
+                ? "It was posted at " + Utc.day(request.posted())
+                        + ", which is in the future. My clock was set back, so the plan has expired"
+                : (progress.votes().isEmpty() ? "Nobody decided" : "Not enough people approved") + " until "
+                        + Utc.day(request.expires());
+    }
+
+    /// Rechecks a plan after startup: the configured people may have changed since the plan was asked for.
+    synchronized void reviewVotes(Progress found) {
+        var facts = approvers.configuredFacts(found);
+        ApprovalEligibility.explainUnknownAsker(found.request(), facts.asker().person())
+                .ifPresentOrElse(why -> voidPlan(found, why), () -> {
+                    var _ = dropLapsedVotes(found, facts);
+                });
+    }
+
+    /// Revokes only the votes that have stopped counting. The plan then waits for another vote.
+    private Progress dropLapsedVotes(Progress progress, ConsentFacts facts) {
+        var now = progress;
+        for (var lapsed : ApprovalEligibility.findLapsedVotes(progress.request(), progress.votes(), facts)
+                .entrySet()) {
+            var vote = lapsed.getKey();
+            now = recorder.append(
+                    progress.run(), new RunEvent.VoteLapsed(vote.person(), vote.account(), lapsed.getValue()));
+        }
+        return now;
+    }
+
+    private void voidPlan(Progress progress, String why) {
+        recorder.append(
+                progress.run(),
+                new RunEvent.Closed(RunState.VOID, why + " Nothing was changed. Ask again for a new plan."));
+    }
+
+    /// Applies the result of the recorded votes, in case it could not be written after the last vote.
+    public synchronized void applyRecordedVotes() {
+        recorder.openRuns().stream()
+                .filter(progress -> progress.state() == RunState.WAITING)
+                .forEach(this::applyRecordedVotes);
+    }
+
+    private void applyRecordedVotes(Progress progress) {
+        var approvalDecision = ApprovalDecision.of(progress.request(), progress.votes(), clock.now());
+        if (approvalDecision instanceof ApprovalDecision.Denied(var no)) {
+            closeAsDenied(progress, no);
+        } else if (approvalDecision instanceof ApprovalDecision.Permitted(var permit)
+                && clock.now().isBefore(progress.request().expires())) {
+            rooms.findQueue(permit.plan().ask().cluster())
+                    .filter(queue -> whyCannotStart(queue, permit).isEmpty())
+                    .ifPresent(queue -> startRun(queue, progress, permit));
+        }
+    }
+
+    private Optional<Refusal> whyCannotStart(RunQueue queue, Permit permit) {
+        return queue.whyCannotStart()
+                .or(() -> duplicates.whyBusy(queue, permit.plan().fingerprint()));
+    }
+
+    private void startRun(RunQueue queue, Progress progress, Permit permit) {
+        var by = permit.votes().stream().map(Vote::person).toList();
+        queue.execute(permit, progress.run(), new RunEvent.Permitted(by));
+    }
+
+    private void closeAsDenied(Progress progress, Vote.No no) {
+        recorder.append(
+                progress.run(),
+                new RunEvent.Closed(RunState.DENIED, no.person() + " denied it: " + Sentences.ended(no.reason())));
+    }
+
+    private synchronized void withWaitingPlan(
+            Incoming incoming, String digest, ConsentFacts facts, BiConsumer<Progress, Person> decision) {
+        closeExpiredPlans();
+        var here = recorder.findOpenRuns(digest, rooms.clusters(incoming));
+        if (here.isEmpty() && answerIfOver(incoming, digest)) {
+            return;
+        }
+        if (here.size() != 1) {
+            notifier.refuseToAsker(
+                    incoming, CommandRefusals.unknownPlan(ApprovalEligibility.NOT_COUNTED, digest, here.size()));
+            return;
+        }
+        var progress = here.getFirst();
+        var person = people.whois(incoming.account());
+        var doubt = facts.voter(incoming.account().toString()).doubt();
+        if (person.isEmpty()) {
+            refuse(
+                    incoming,
+                    progress,
+                    "",
+                    CommandRefusals.unknownAccount(ApprovalEligibility.NOT_COUNTED, incoming.account()));
+        } else if (progress.state() != RunState.WAITING) {
+            var why = "Plan " + progress.digest() + " is " + progress.word() + " already.";
+            refuseVote(incoming, progress, person.get(), why, "Ask `status`.");
+        } else if (doubt.isPresent()) {
+            refuseVote(
+                    incoming,
+                    progress,
+                    person.get(),
+                    doubt.get().why(),
+                    doubt.get().instead());
+        } else {
+            decision.accept(progress, person.get());
+        }
+    }
+
+    private boolean answerIfOver(Incoming incoming, String digest) {
+        var over = recorder.findNewestRun(digest, rooms.clusters(incoming))
+                .filter(run -> run.state().over());
+        over.ifPresent(run -> {
+            var next = run.state() == RunState.EXPIRED || run.state() == RunState.VOID
+                    ? "ask again " + run.digest().brief()
+                    : "status";
+            var why = "Plan " + run.digest().brief() + " is over: " + run.word() + " at " + Utc.clock(run.updated())
+                    + ".";
+            var refusal = new Refusal(ApprovalEligibility.NOT_COUNTED, why, "Say `" + next + "`.");
+            var notice = new Notice.Refused(refusal, Notice.Audience.ASKER);
+            notifier.tellWithButtons(incoming.place(), notice, CommandButton.forCommands(List.of(next)), run.updated());
+        });
+        return over.isPresent();
+    }
+
+    /// A double click, which may come after the end of a quick run. It changes nothing and is no event.
+    private boolean answerIfCounted(Incoming incoming, String digest) {
+        var counted = !notifier.isLive(incoming.place())
+                && recorder.findOpenRuns(digest, rooms.clusters(incoming)).stream()
+                        .findFirst()
+                        .or(() -> recorder.findNewestRun(digest, rooms.clusters(incoming)))
+                        .stream()
+                        .filter(run -> run.state() == RunState.RUNNING || run.state() == RunState.DONE)
+                        .flatMap(run -> run.votes().stream())
+                        .anyMatch(vote -> vote instanceof Vote.Yes
+                                && vote.account().equals(incoming.account().toString()));
+        if (counted) {
+            notifier.answerAsker(incoming, "Yes, your approval is counted.");
+        }
+        return counted;
+    }
+
+    private void castVote(Incoming incoming, Progress progress, Person person, Vote vote, ConsentFacts facts) {
+        switch (ApprovalDecision.withVote(progress.request(), progress.votes(), vote, facts, clock.now())) {
+            case ApprovalDecision.NotCounted(var refusal) -> {
+                refuse(incoming, progress, person.name(), refusal);
+                if (vote instanceof Vote.Yes) {
+                    ApprovalEligibility.explainUnknownAsker(
+                                    progress.request(), facts.asker().person())
+                            .ifPresent(why -> voidPlan(progress, why));
+                }
+            }
+            case ApprovalDecision.Expired _, ApprovalDecision.Waiting _ -> {
+                recordVote(progress, vote);
+                confirmVote(incoming, progress, vote);
+            }
+            case ApprovalDecision.Denied(var no) -> {
+                recordVote(progress, vote);
+                closeAsDenied(progress, no);
+                confirmVote(incoming, progress, vote);
+            }
+            case ApprovalDecision.Permitted(var permit) -> startIfFree(incoming, progress, person, vote, permit);
+        }
+    }
+
+    private void startIfFree(Incoming incoming, Progress progress, Person person, Vote vote, Permit permit) {
+        var queue = rooms.findQueue(permit.plan().ask().cluster()).orElseThrow();
+        var closed = whyCannotStart(queue, permit);
+        if (closed.isPresent()) {
+            var instead = "When that has changed, say `approve " + progress.digest() + "` again.";
+            refuseVote(incoming, progress, person, closed.get().why(), instead);
+            return;
+        }
+        recordVote(progress, vote);
+        startRun(queue, progress, permit);
+        confirmVote(incoming, progress, vote);
+    }
+
+    private void recordVote(Progress progress, Vote vote) {
+        recorder.append(progress.run(), new RunEvent.Voted(vote));
+    }
+
+    /// Confirms the vote. This comes last, so that the vote takes effect even if the confirmation fails.
+    private void confirmVote(Incoming incoming, Progress progress, Vote vote) {
+        if (!notifier.showsRun(progress, incoming.place())) {
+            var text = "The vote of " + vote.person() + " on " + progress.digest() + " counts.";
+            var plan = progress.digest().brief();
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.VoteCast(progress.run(), plan, vote.person(), true, text, Notice.Audience.ASKER));
+        }
+    }
+
+    private void refuseVote(Incoming incoming, Progress progress, Person person, String why, String instead) {
+        refuse(incoming, progress, person.name(), new Refusal(ApprovalEligibility.NOT_COUNTED, why, instead));
+    }
+
+    /// Records the refusal and also shows it where the vote was cast. If the run has ended, it is shown only there.
+    private void refuse(Incoming incoming, Progress progress, String name, Refusal refusal) {
+        var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
+        if (recorder.appendIfOpen(progress.run(), event).isEmpty()
+                || !notifier.isLive(incoming.place())
+                || !progress.places().contains(incoming.place())) {
+            var answer = new Notice.Refused(refusal, Notice.Audience.ASKER);
+            notifier.tell(incoming.place(), answer, List.of(progress.request().expires()));
+        }
+    }
+}

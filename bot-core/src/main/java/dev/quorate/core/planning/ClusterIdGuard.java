@@ -1,0 +1,152 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import java.util.Optional;
+
+/// Detects a different cluster under a known name: the endpoints are wrong, two clusters share hosts, or the cluster
+/// was rebuilt.
+public final class ClusterIdGuard {
+    private ClusterIdGuard() {}
+
+    /// Without a quorum, the id is read from the logs on the hosts.
+    public static Optional<Refusal> findRefusal(ClusterState seen) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
+                isOwnId(seen, clear.id()) ? Optional.empty() : Optional.of(refuseForeignId(seen, clear.id()));
+            case ClusterHealth.NoQuorum _
+            when SplitBrain.detect(seen).isPresent() && findHostWithOwnLog(seen).isPresent() -> Optional.empty();
+            case ClusterHealth.NoQuorum _ ->
+                seen.hosts().stream()
+                        .flatMap(host -> Lineage.logOn(host)
+                                .filter(id -> !isOwnId(seen, id))
+                                .map(id -> refuseForeignLog(seen, host, id))
+                                .stream())
+                        .findFirst();
+            case ClusterHealth.Blind _ -> refuseSplit(seen);
+        };
+    }
+
+    /// An id that is known only by the logs next to it may be recovered from, and nothing else: a plan for it would
+    /// put it on record as the cluster's id.
+    static Planned refuseIfForeign(Planned planned, ClusterState seen) {
+        if (!(planned instanceof Plan plan
+                && seen.health() instanceof ClusterHealth.Clear health
+                && plan.clusterId().equals(health.id())
+                && !seen.lineage().accepts(health.id()))) {
+            return planned;
+        }
+        var copies = new Copies(seen, health);
+        return copies.unique().stream()
+                .findFirst()
+                .map(host -> refusal(
+                        seen,
+                        host + " has data that the cluster lacks: " + copies.words(host) + ".",
+                        Remedy.ofCommand(BotCommand.recover(host)).withCaution("Keep etcd stopped there.")))
+                .orElseGet(() -> refuseForeignId(seen, health.id()));
+    }
+
+    /// A log of the cluster proves that these are its hosts, so any id that it has had may turn up on the others.
+    private static boolean isOwnId(ClusterState seen, ClusterId id) {
+        return seen.lineage().accepts(id)
+                || (seen.lineage().knows(id) && findHostWithOwnLog(seen).isPresent());
+    }
+
+    private static Optional<HostView> findHostWithOwnLog(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(host ->
+                        Lineage.logOn(host).filter(seen.lineage()::accepts).isPresent())
+                .findFirst();
+    }
+
+    private static Refusal refuseForeignId(ClusterState seen, ClusterId found) {
+        return refusal(
+                seen,
+                "Its endpoints answer as" + describeMismatch(seen, found),
+                "Correct the endpoints" + advisePinning(found));
+    }
+
+    /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has
+    /// been restored by hand: then its own id is the one that the static list gives.
+    private static Refusal refuseForeignLog(ClusterState seen, HostView host, ClusterId found) {
+        var why = host.address() + " holds a log of" + describeMismatch(seen, found);
+        var own = findHostWithOwnLog(seen);
+        if (own.isEmpty()) {
+            return refusal(
+                    seen,
+                    why,
+                    "If another cluster shares that host, bring this one back by hand" + advisePinning(found));
+        }
+        return refusal(
+                seen,
+                why,
+                Remedy.beforeAskingAgain(
+                        "Find out whose data that is. If somebody restored this cluster by hand, write `cluster-id: "
+                                + found
+                                + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is"
+                                + " another cluster's, stop etcd there, rename its `member` directory, and keep it."));
+    }
+
+    /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is
+    /// stopped.
+    private static Optional<Refusal> refuseSplit(ClusterState seen) {
+        var ids = seen.answered().stream()
+                .map(view -> view.status().clusterId())
+                .distinct()
+                .toList();
+        if (SplitBrain.detect(seen).isPresent()
+                && ids.stream().noneMatch(seen.lineage()::accepts)
+                && findHostWithOwnLog(seen).isEmpty()) {
+            return Optional.of(refuseForeignId(seen, ids.getFirst()));
+        }
+        if (ids.size() < 2 || !ids.stream().allMatch(seen.lineage()::knows)) {
+            return Optional.empty();
+        }
+        return seen.answered().stream()
+                .filter(view -> seen.answered().stream()
+                        .filter(other ->
+                                other.status().clusterId().equals(view.status().clusterId()))
+                        .noneMatch(EndpointView.Answered::isServing))
+                .findFirst()
+                .flatMap(view -> seen.unit(view.endpoint().address())
+                        .map(unit -> refusal(
+                                seen,
+                                view.endpoint().address() + " answers as cluster "
+                                        + view.status().clusterId() + " at revision "
+                                        + view.status().revision()
+                                        + ", without a quorum. Others answer under another id that this cluster has"
+                                        + " had.",
+                                "Run `" + unit.stopCommand() + "` on "
+                                        + view.endpoint().address()
+                                        + ", which serves no clients now. Delete nothing. Then ask `health`, and I"
+                                        + " compare its data with theirs.")));
+    }
+
+    private static String describeMismatch(ClusterState seen, ClusterId found) {
+        return " cluster " + found + ", but I expect " + seen.lineage().words() + ".";
+    }
+
+    private static String advisePinning(ClusterId found) {
+        return ". If it was rebuilt, write `cluster-id: " + found
+                + "` under it in my configuration and reload me (`systemctl reload quorate`).";
+    }
+
+    private static Refusal refusal(ClusterState seen, String why, String instead) {
+        return refusal(seen, why, Remedy.byHand(instead));
+    }
+
+    private static Refusal refusal(ClusterState seen, String why, Remedy remedy) {
+        return new Refusal("I planned nothing for " + seen.name() + ".", why, remedy);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.runner.TransferProgress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// Derives simulated failures from a real observation, for [RepairPreflight]. Only processes and data differ: units,
+/// settings, tools and free space stay as they were seen, because they decide whether a repair would work. Pure.
+record FailureScenarios(ClusterState seen, ClusterHealth.Clear health) {
+    /// The member is down and has lost its data. If it led, another one leads.
+    ClusterState withWipedMember(Member member) {
+        var leader = health.healthyVoters().stream()
+                .map(Member::id)
+                .filter(id -> member.id().equals(health.leader()) && !id.equals(member.id()))
+                .findFirst()
+                .orElse(health.leader());
+        return transform(
+                view -> view.status().memberId().equals(member.id()) ? asRefused(view) : withLeader(leader, view),
+                host -> member.isAt(host.address()) ? asStopped(host, FailureScenarios::withoutMemberDir) : host,
+                seen.snapshots());
+    }
+
+    /// All members are down, and only this one has its data.
+    ClusterState withOnlySurvivor(Member survivor) {
+        return transform(
+                FailureScenarios::asRefused,
+                host -> survivor.isAt(host.address()) ? asStopped(host, this::withLogEnd) : wipeIfMember(host),
+                seen.snapshots());
+    }
+
+    /// All members are down and have lost their data. If there is no snapshot, there is one of today's size.
+    ClusterState withAllDataLost() {
+        var supposed = new Snapshot(
+                seen.at(), "/supposed.db", TransferProgress.databaseBytes(seen), "0".repeat(64), health.revision());
+        return transform(
+                FailureScenarios::asRefused,
+                this::wipeIfMember,
+                List.of(seen.snapshot().orElse(supposed)));
+    }
+
+    private ClusterState transform(
+            Function<EndpointView.Answered, EndpointView> endpoints,
+            UnaryOperator<HostView.Reached> hosts,
+            List<Snapshot> snapshots) {
+        return new ClusterState(
+                        seen.name(),
+                        seen.at(),
+                        seen.endpoints().stream()
+                                .map(view -> view instanceof EndpointView.Answered answered
+                                        ? endpoints.apply(answered)
+                                        : view)
+                                .toList(),
+                        seen.hosts().stream()
+                                .map(view -> view instanceof HostView.Reached reached ? hosts.apply(reached) : view)
+                                .toList(),
+                        snapshots,
+                        Map.of())
+                .with(seen.lineage());
+    }
+
+    private HostView.Reached wipeIfMember(HostView.Reached host) {
+        return health.members().stream().anyMatch(member -> member.isAt(host.address()))
+                ? asStopped(host, FailureScenarios::withoutMemberDir)
+                : host;
+    }
+
+    private static EndpointView asRefused(EndpointView.Answered view) {
+        return new EndpointView.Silent(
+                view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "connection refused");
+    }
+
+    private static EndpointView withLeader(MemberId leader, EndpointView.Answered view) {
+        var real = view.status();
+        var status = new EndpointView.Status(
+                real.clusterId(),
+                real.memberId(),
+                real.version(),
+                leader,
+                real.term(),
+                real.raftIndex(),
+                real.appliedIndex(),
+                real.dbBytes(),
+                real.dbInUseBytes(),
+                real.learner(),
+                real.revision());
+        return new EndpointView.Answered(view.endpoint(), view.evidence(), status, view.reading());
+    }
+
+    private static HostView.DataDirectory withoutMemberDir(HostView.DataDirectory data) {
+        return new HostView.DataDirectory(
+                data.path(),
+                data.exists(),
+                data.mode(),
+                data.owner(),
+                data.entries().stream().filter(entry -> !entry.equals("member")).toList(),
+                Optional.empty());
+    }
+
+    /// The log ends with an entry that is not marked as committed, as a follower's usually does.
+    private HostView.DataDirectory withLogEnd(HostView.DataDirectory data) {
+        var index = seen.answered().stream()
+                .mapToLong(view -> view.status().raftIndex())
+                .max()
+                .orElse(1);
+        return data.with(
+                Optional.of(new LogEnd(health.term(), index + 1, index, health.term(), false)),
+                Optional.of(new DatabaseEnd(health.revision(), index)));
+    }
+
+    private static HostView.Reached asStopped(HostView.Reached host, UnaryOperator<HostView.DataDirectory> data) {
+        var real = host.facts();
+        var facts = new HostView.Facts(
+                real.machineId(),
+                real.bootId(),
+                real.hostName(),
+                real.skew(),
+                real.owner() instanceof HostView.Unit(var unit) ? new HostView.Unit(asStopped(unit)) : real.owner(),
+                real.data().map(data),
+                real.freeBytes(),
+                real.memberBytes(),
+                real.etcdVersion(),
+                real.tools(),
+                real.symptoms(),
+                real.toolVersions());
+        return new HostView.Reached(host.address(), host.evidence(), facts);
+    }
+
+    /// A unit that has really failed stays so, with the cause that it shows.
+    private static HostView.UnitFacts asStopped(HostView.UnitFacts unit) {
+        return !unit.activeState().equals("active") && !unit.running()
+                ? unit
+                : new HostView.UnitFacts(
+                        unit.name(),
+                        unit.fragmentPath(),
+                        unit.user(),
+                        unit.loadState(),
+                        "inactive",
+                        "dead",
+                        unit.restart(),
+                        unit.restarts(),
+                        unit.needsReload(),
+                        unit.dropIns(),
+                        unit.loadedDropIns(),
+                        unit.environment(),
+                        unit.environmentFiles(),
+                        unit.arguments(),
+                        0,
+                        unit.enablement(),
+                        unit.configFile(),
+                        unit.settingsFiles(),
+                        unit.container());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Remedy;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import java.util.List;
+import java.util.Optional;
+
+/// What is decided about a request from an observation alone, for a person's request and for the advisor's alike.
+public record PlanFactory(List<Runbook> runbooks) {
+    public PlanFactory {
+        runbooks = List.copyOf(runbooks);
+    }
+
+    /// Returns a planner for advice that reads nothing. The watch uses it, so that no read delays a call.
+    public Planner forAdviceWithoutReads(Inventory cluster) {
+        return new AdvicePlanner(runbooks, cluster, Optional.empty());
+    }
+
+    /// Returns a planner for the advice in one answer. It reads the facts that a runbook asks for.
+    public Planner forAdvice(ClusterReader cluster, Clock clock, Purpose.Effort effort) {
+        AdvicePlanner.FactReader reader = (runbook, seen) ->
+                new Observer(clock).observe(cluster, new Purpose.PlanForAdvice(seen, runbook, effort));
+        return new AdvicePlanner(runbooks, cluster.inventory(), Optional.of(reader));
+    }
+
+    /// A question that takes its time for a second sample also takes it for its advice.
+    public Planner forAnswer(ClusterReader cluster, Clock clock, Question question) {
+        return forAdvice(cluster, clock, question.samplesTwice() ? Purpose.Effort.FULL : Purpose.Effort.LIGHT);
+    }
+
+    static boolean hasNoLogin(HostView host) {
+        return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
+    }
+
+    Runbook findRunbook(ParsedCommand.PlanRequest planRequest) {
+        return runbooks.stream()
+                .filter(known -> known.name().equals(planRequest.runbook()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Refuses before the runbook is asked: the cluster is another one, the bot is too slow to see it, or something
+    /// else manages its members.
+    static Optional<Refusal> findObjection(Runbook runbook, Inventory cluster, ClusterState seen) {
+        var another = ClusterIdGuard.findRefusal(seen);
+        if (another.isPresent() || !runbook.touchesMembers()) {
+            return another;
+        }
+        var what = "I planned nothing for " + seen.name() + ".";
+        if (SlowBotDetector.missedAnyAnswer(seen)) {
+            var why = "My machine is too slow for me to tell how all members are.";
+            return Optional.of(new Refusal(what, why, Remedy.beforeAskingAgain(SlowBotDetector.CURE)));
+        }
+        return findManager(cluster, seen)
+                .map(manager -> new Refusal(
+                        what,
+                        "Its etcd is run by " + manager.word() + ", which would undo my changes.",
+                        manager.instead(runbook.name(), seen.health() instanceof ClusterHealth.Clear)));
+    }
+
+    static Optional<Distribution> findManager(Inventory cluster, ClusterState seen) {
+        return cluster.manager().or(() -> Distribution.detect(seen));
+    }
+}

@@ -1,0 +1,173 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Trial;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Disk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Checks whether the repairs of a cluster would work. The runbooks plan for simulated failures, and the needs of
+/// their plans are tried on the real hosts. Nothing is changed or recorded.
+///
+/// - `disk`: where snapshots are saved
+public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
+    public RepairPreflight {
+        runbooks = List.copyOf(runbooks);
+    }
+
+    public enum Repair {
+        REPLACE("replace-member"),
+        RECOVER("recover-cluster"),
+        RESTORE("restore-cluster");
+
+        private final String runbook;
+
+        Repair(String runbook) {
+            this.runbook = runbook;
+        }
+    }
+
+    public sealed interface Result {}
+
+    /// A distribution repairs this cluster with its own tools.
+    public record Managed(Distribution manager) implements Result {}
+
+    public record NoLogin() implements Result {}
+
+    /// The bot had too little CPU to see every member and host. The check would take those for dead.
+    public record TooSlow() implements Result {}
+
+    /// There is no member list to suppose anything about.
+    public record NoQuorum() implements Result {}
+
+    /// Every plan is refused, whatever it is for.
+    public record Refused(Refusal refusal) implements Result {}
+
+    /// `cases` has no replacement in a cluster that cannot lose a voter, and no restore for etcd 2. While a voter is
+    /// down, no other would be replaced, and nothing would be recovered from it.
+    public record Checked(ClusterHealth.Clear health, List<Case> cases) implements Result {
+        public Checked {
+            cases = List.copyOf(cases);
+        }
+    }
+
+    /// `host` is the one that is replaced or that survives; a restore has none.
+    public record Case(Repair repair, Optional<String> host, Readiness readiness) {}
+
+    private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
+
+    public ClusterState observe(Watched cluster) throws InterruptedException {
+        return new Observer(clock).observe(cluster, Purpose.DECISION);
+    }
+
+    /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
+    public Result check(Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
+        var seen = lineage.map(look::with).orElse(look);
+        var manager = PlanFactory.findManager(cluster.inventory(), seen);
+        if (manager.isPresent()) {
+            return new Managed(manager.get());
+        }
+        if (seen.hosts().stream().anyMatch(PlanFactory::hasNoLogin)) {
+            return new NoLogin();
+        }
+        if (SlowBotDetector.missedAnyAnswer(seen)) {
+            return new TooSlow();
+        }
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return new NoQuorum();
+        }
+        var another = ClusterIdGuard.findRefusal(seen);
+        return another.isPresent()
+                ? new Refused(another.get())
+                : new Checked(health, checkScenarios(cluster, listScenarios(new FailureScenarios(seen, health))));
+    }
+
+    private static List<Scenario> listScenarios(FailureScenarios failureScenarios) {
+        var health = failureScenarios.health();
+        var down = health.voters().stream().filter(one -> !health.healthy(one)).toList();
+        var all = new ArrayList<Scenario>();
+        if (health.voters().size() > 2) {
+            (down.isEmpty() ? health.voters() : down)
+                    .forEach(one -> all.add(
+                            new Scenario(Repair.REPLACE, Optional.of(one), failureScenarios.withWipedMember(one))));
+        }
+        health.healthyVoters()
+                .forEach(one -> all.add(
+                        new Scenario(Repair.RECOVER, Optional.of(one), failureScenarios.withOnlySurvivor(one))));
+        if (!health.isAll(Generation.V2)) {
+            all.add(new Scenario(Repair.RESTORE, Optional.empty(), failureScenarios.withAllDataLost()));
+        }
+        return all;
+    }
+
+    private List<Case> checkScenarios(Watched cluster, List<Scenario> all) throws InterruptedException {
+        var tools = new RestoreToolSelector(cluster.hosts());
+        var planned = new ArrayList<Planned>();
+        for (var one : all) {
+            planned.add(tools.planWithWorkingTools(
+                    look -> planRepair(new Scenario(one.repair(), one.member(), look)), one.state()));
+        }
+        var trials = new ArrayList<Trial>();
+        for (var at = 0; at < all.size(); at++) {
+            if (planned.get(at) instanceof Plan plan) {
+                trials.add(new Trial(plan, 1, all.get(at).state()));
+            }
+        }
+        var results = new Trials(cluster.etcd(), cluster.hosts()).of(trials).iterator();
+        var cases = new ArrayList<Case>();
+        for (var at = 0; at < all.size(); at++) {
+            var readiness = switch (planned.get(at)) {
+                case Plan _ -> results.next();
+                case Refusal refusal ->
+                    new Readiness(
+                            List.of(new Readiness.Obstacle(
+                                    refusal.why(), refusal.remedy().inOneLine())),
+                            List.of(),
+                            List.of());
+            };
+            cases.add(new Case(all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
+        }
+        return cases;
+    }
+
+    private Planned planRepair(Scenario scenario) {
+        var name = scenario.repair().runbook;
+        var slots = scenario.member()
+                .map(member ->
+                        Map.<String, Ask.Argument>of("X", new Ask.ForMember(toTarget(scenario.repair(), member))))
+                .orElse(Map.of("SNAPSHOT", new Ask.ForName("latest")));
+        var planned = runbooks.stream()
+                .filter(runbook -> runbook.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .plan(new Ask(name, scenario.state().name(), slots, Optional.empty(), "nobody"), scenario.state());
+        return planned instanceof Plan plan
+                ? new SnapshotSpaceGuard(disk).requireSpace(plan, scenario.state())
+                : planned;
+    }
+
+    /// Without a quorum there is no member list, so a recovery names a host.
+    private static Target toTarget(Repair repair, Member member) {
+        return new Target(repair == Repair.REPLACE ? member.id().hex() : member.where());
+    }
+}

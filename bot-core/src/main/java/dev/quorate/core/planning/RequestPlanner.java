@@ -1,0 +1,53 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.ProvenRestore;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Disk;
+
+/// Makes the plan that a person has requested, and runs its preflight check.
+public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk disk, Clock clock) {
+    /// `seen` is the observation with all that was read for the runbook.
+    public record Attempt(Planned planned, ClusterState seen) {}
+
+    public ClusterState observe(ParsedCommand.PlanRequest planRequest) throws InterruptedException {
+        return new Observer(clock).observe(cluster, new Purpose.PlanStart(planning.findRunbook(planRequest)));
+    }
+
+    /// `withPast` is `seen` with what the bot remembers of the cluster.
+    public Attempt plan(ParsedCommand.PlanRequest planRequest, String asker, ClusterState seen, ClusterState withPast)
+            throws InterruptedException {
+        var runbook = planning.findRunbook(planRequest);
+        var objection = PlanFactory.findObjection(runbook, cluster.inventory(), withPast);
+        if (objection.isPresent()) {
+            return new Attempt(objection.get(), withPast);
+        }
+        var slots = new TargetResolver(cluster.names(), seen).resolveSlots(planRequest.slots());
+        var ask = new Ask(planRequest.runbook(), seen.name(), slots, planRequest.reason(), asker);
+        var complete = new Observer(clock).observe(cluster, new Purpose.PlanCompletion(withPast, runbook));
+        var planned = ClusterIdGuard.refuseIfForeign(
+                new RestoreToolSelector(cluster.hosts())
+                        .planWithWorkingTools(state -> runbook.plan(ask, state), complete),
+                withPast);
+        if (planned instanceof Plan plan) {
+            var readiness = new Trials(cluster.etcd(), cluster.hosts()).of(plan, 1, seen);
+            var explained = new PlanCauseAnnotator(
+                            runbook, complete, planning.forAdviceWithoutReads(cluster.inventory()))
+                    .annotate(plan);
+            planned = readiness.decide(new ProvenRestore(seen).on(explained));
+        }
+        return new Attempt(
+                planned instanceof Plan plan && !planRequest.preview()
+                        ? new SnapshotSpaceGuard(disk).requireSpace(plan, seen)
+                        : planned,
+                complete);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Need;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Remark;
+import dev.quorate.core.plan.Remarks;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.runner.TransferProgress;
+
+/// Checks, before anybody approves a plan, that the bot's own disk has space for the plan's first snapshot.
+record SnapshotSpaceGuard(Disk disk) {
+    private static final int MIB = 20;
+
+    /// Returns the plan, or a refusal if the snapshot would leave the audit record less than half the space that a
+    /// run needs to start.
+    Planned requireSpace(Plan plan, ClusterState seen) {
+        return plan.steps().stream().anyMatch(SnapshotSpaceGuard::savesSnapshot)
+                ? requireBytes(plan, TransferProgress.databaseBytes(seen))
+                : plan;
+    }
+
+    private Planned requireBytes(Plan plan, long bytes) {
+        try {
+            var room = disk.room();
+            if (room.freeBytes() - bytes >= room.neededBytes() / 2) {
+                return plan;
+            }
+            return plan.makesItAnew() ? withoutSnapshot(plan) : refuseForSpace(plan, room, bytes);
+        } catch (Journal.JournalException _) {
+            // The check before the run itself reports this failure.
+            return plan;
+        }
+    }
+
+    /// A restore moves the present data aside on every host, so its snapshot is not the only way back.
+    private static Plan withoutSnapshot(Plan plan) {
+        var none = Remark.of(
+                Remark.Kind.WARNING, "My own disk has no room for a snapshot of the present data, so I save none.");
+        return plan.with(new Remarks(plan.typedRemarks().all().stream()
+                        .map(remark -> remark.kind() == Remark.Kind.SAVES_FIRST ? none : remark)
+                        .toList()))
+                .with(plan.steps().stream().filter(step -> !savesSnapshot(step)).toList());
+    }
+
+    private static boolean savesSnapshot(Step step) {
+        return step.effects().needs().contains(new Need.OwnDisk());
+    }
+
+    private static Refusal refuseForSpace(Plan plan, Disk.Room room, long bytes) {
+        return new Refusal(
+                "I did not plan to " + plan.title() + ".",
+                "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only " + room.text()
+                        + "; my record needs " + ((room.neededBytes() / 2) >> MIB) + " MiB of them.",
+                "Make room there, for instance by moving old snapshots to another disk, then ask again.");
+    }
+}

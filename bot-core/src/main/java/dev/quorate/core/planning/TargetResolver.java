@@ -1,0 +1,136 @@
+package dev.quorate.core.planning;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.observe.HostNames;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Turns the hosts that somebody typed into the names that an observation has for them.
+public record TargetResolver(HostNames names, ClusterState seen) {
+    Map<String, Ask.Argument> resolveSlots(Map<String, Ask.Argument> slots) throws InterruptedException {
+        var meant = new HashMap<String, Ask.Argument>();
+        for (var slot : slots.entrySet()) {
+            meant.put(slot.getKey(), resolve(slot.getValue(), slot.getKey().equals("X")));
+        }
+        return meant;
+    }
+
+    /// A question is about a host, so one that was seen stands for itself.
+    public Optional<Target> resolveForQuestion(Optional<Target> typed) throws InterruptedException {
+        if (typed.isEmpty()) {
+            return typed;
+        }
+        var host = resolveHost(typed.get());
+        return Optional.of(seen.facts(new Address(host.word())).isPresent() ? host : resolve(typed.get()));
+    }
+
+    /// `ofMembers` is false for a list of hosts, such as the spare ones.
+    private Ask.Argument resolve(Ask.Argument typed, boolean ofMembers) throws InterruptedException {
+        return switch (typed) {
+            case Ask.ForName _ -> typed;
+            case Ask.ForAddress(var address) ->
+                new Ask.ForAddress(names.meant(address).orElse(address));
+            case Ask.ForMember(var target) -> new Ask.ForMember(resolve(target));
+            case Ask.ForMembers(var targets) -> {
+                var all = new ArrayList<Target>();
+                for (var target : targets) {
+                    all.add(ofMembers ? resolve(target) : resolveHost(target));
+                }
+                yield new Ask.ForMembers(all);
+            }
+        };
+    }
+
+    private Target resolve(Target typed) throws InterruptedException {
+        var host = resolveHost(typed);
+        if (!(seen.health() instanceof ClusterHealth.Clear health)
+                || health.members().stream().anyMatch(member -> member.name().equalsIgnoreCase(typed.word()))) {
+            return host;
+        }
+        // The member list goes first: an entry that is left over must not be taken for the member that runs there now.
+        return findEndpoint(typed)
+                .filter(url -> !isOnlyOnHost(url)
+                        || health.members().stream().noneMatch(member -> member.hasPeerUrlAt(url.address())))
+                .flatMap(url -> memberAt(url, health))
+                .map(member -> toTarget(member, health))
+                .orElse(host);
+    }
+
+    private static Target toTarget(Member member, ClusterHealth.Clear health) {
+        var address = new Target(member.where());
+        return address.in(health, Map.of()) instanceof Target.One
+                ? address
+                : new Target(member.id().hex());
+    }
+
+    /// The grammar has taken off the scheme, and a port that is one of etcd's usual ones.
+    private Optional<Url> findEndpoint(Target typed) {
+        return findEndpoint(url -> url.brief().equalsIgnoreCase(typed.word())
+                        || (url.host() + ":" + url.port()).equalsIgnoreCase(typed.word()))
+                .or(() -> findEndpoint(url -> url.host().equalsIgnoreCase(typed.word())));
+    }
+
+    private Optional<Url> findEndpoint(Predicate<Url> fits) {
+        return findUnique(endpoints().filter(url -> fits.test(url) || fits.test(names.dialed(url))));
+    }
+
+    /// A proxy answers as a member too, so on a host with a unit its log decides.
+    private Optional<Member> memberAt(Url endpoint, ClusterHealth.Clear health) {
+        var answer = seen.answered().stream()
+                .filter(view -> view.endpoint().equals(endpoint))
+                .findFirst();
+        var isOwnHost = isOnlyOnHost(endpoint) && seen.unit(endpoint.address()).isPresent();
+        var byLog = findUnique(health.members().stream()
+                .filter(member -> isOwnHost
+                        && Whereabouts.of(seen, health.id(), member)
+                                .filter(found -> found.host().equals(endpoint.address()))
+                                .isPresent()));
+        if (answer.isPresent()) {
+            return isOwnHost ? byLog : health.member(answer.get().status().memberId());
+        }
+        return byLog.or(() -> names.lastAt(endpoint).flatMap(health::member).filter(member -> !health.healthy(member)))
+                .or(() -> findUnique(health.members().stream()
+                        .filter(member ->
+                                !health.healthy(member) && member.clientUrls().contains(endpoint))));
+    }
+
+    private boolean isOnlyOnHost(Url endpoint) {
+        return endpoints().filter(url -> url.host().equals(endpoint.host())).count() == 1;
+    }
+
+    private Stream<Url> endpoints() {
+        return seen.endpoints().stream().map(EndpointView::endpoint);
+    }
+
+    private static <T> Optional<T> findUnique(Stream<T> candidates) {
+        var all = candidates.toList();
+        return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+    }
+
+    private Target resolveHost(Target typed) throws InterruptedException {
+        return names.meant(new Address(typed.word()))
+                .or(() -> findEndpoint(typed).filter(this::isOnlyOnHost).map(Url::address))
+                .filter(host -> !namesOtherMember(typed, host))
+                .map(host -> new Target(host.value()))
+                .orElse(typed);
+    }
+
+    /// A member's own name may be the name of another member's host. Then the runbook decides.
+    private boolean namesOtherMember(Target typed, Address host) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && health.members().stream()
+                        .anyMatch(member -> member.name().equalsIgnoreCase(typed.word()) && !member.isAt(host));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.notice.EventNotices;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.Witness;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import java.util.List;
+
+/// Sends the audit record's checkpoint to the witnesses when a run ends. The outbox entries for their rooms are
+/// written together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers
+/// it.
+public record CheckpointSender(Witness witness, Notifier notifier) {
+
+    /// Returns the notices for this checkpoint; none while the run continues.
+    List<Notice> createNotices(Progress now, Checkpoint sealed) {
+        return EventNotices.checkpoint(now, sealed).stream()
+                .map(line -> (Notice) new Notice.Answered(line))
+                .toList();
+    }
+
+    List<Outbox.Outgoing> outboxEntries(Progress run, List<Notice> notices) {
+        return notifier.outboxEntries(recipientPlaces(run), notices);
+    }
+
+    /// Called once these notices are recorded.
+    void sendRecorded(Progress run, List<Notice> notices) {
+        notifier.sendRecorded(recipientPlaces(run), notices);
+        notices.forEach(notice -> witness.log().accept(notice.text()));
+    }
+
+    /// A console that shows the run gets the checkpoint in the run's last line.
+    private List<Place> recipientPlaces(Progress run) {
+        var shown =
+                run.places().stream().filter(notifier::isLive).map(Place::room).toList();
+        return witness.rooms().stream()
+                .filter(room -> !shown.contains(room))
+                .map(room -> new Place(room, ""))
+                .toList();
+    }
+}

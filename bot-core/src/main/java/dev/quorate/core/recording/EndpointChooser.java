@@ -1,0 +1,73 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.EventNotices;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Chooses the endpoint for the commands listed on a card, which a person may type by hand.
+public final class EndpointChooser {
+    /// etcd's default client port.
+    private static final int CLIENTS = 2379;
+
+    private final Map<ClusterName, Function<Plan, Url>> choices;
+
+    public EndpointChooser(List<Inventory> inventories) {
+        this(inventories.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Inventory::name, inventory -> plan -> findUnaffected(plan, inventory.endpoints()))));
+    }
+
+    private EndpointChooser(Map<ClusterName, Function<Plan, Url>> choices) {
+        this.choices = choices;
+    }
+
+    /// A plan has the members' names for its hosts, and a person needs the configured one.
+    public static EndpointChooser forClusters(List<Watched> clusters) {
+        return new EndpointChooser(clusters.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        cluster -> cluster.inventory().name(),
+                        cluster -> plan -> cluster.names()
+                                .dialed(findUnaffected(plan, cluster.inventory().endpoints())))));
+    }
+
+    /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that
+    /// event.
+    List<Notice> createNotices(RunEvent event, Progress now, Checkpoint sealed) {
+        return EventNotices.of(event, now, chooseEndpoint(now), sealed);
+    }
+
+    /// The endpoint that a person would point etcdctl at: the first that is not on a host being worked on.
+    public Url chooseEndpoint(Progress progress) {
+        var plan = progress.plan();
+        return Optional.ofNullable(choices.get(plan.ask().cluster()))
+                .map(choice -> choice.apply(plan))
+                .orElseGet(() -> findUnaffected(plan, plannedEndpoints(plan)));
+    }
+
+    private static Url findUnaffected(Plan plan, List<Url> endpoints) {
+        return endpoints.stream()
+                .filter(url ->
+                        plan.focus().stream().noneMatch(focus -> focus.address().equals(url.address())))
+                .findFirst()
+                .orElse(endpoints.getFirst());
+    }
+
+    /// Derives endpoints from the plan: the cluster of an open run may have been removed from the configuration.
+    private static List<Url> plannedEndpoints(Plan plan) {
+        return plan.start().seats().stream()
+                .map(seat -> new Url(seat.peerUrl().scheme(), seat.peerUrl().host(), CLIENTS))
+                .toList();
+    }
+}

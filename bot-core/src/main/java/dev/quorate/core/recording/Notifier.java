@@ -1,0 +1,291 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends notices to the chat of a place. A live chat gets them immediately. A chat that can be unreachable, and users
+/// of other bots, get them through the outbox. A failing chat never fails a run.
+public final class Notifier {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+
+    private final Map<String, ChatPort> chats = new ConcurrentHashMap<>();
+    private final List<Supplier<Optional<String>>> warnings = new CopyOnWriteArrayList<>();
+
+    /// The watch's messages that went past the outbox. Their edits must take the same way, to stay in order.
+    private final Set<String> unstored = ConcurrentHashMap.newKeySet();
+
+    private final Outbox outbox;
+    private final Clock clock;
+
+    public Notifier(Outbox outbox, Clock clock) {
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    public void connect(List<ChatPort> ports) {
+        ports.forEach(port -> chats.put(port.chat(), port));
+    }
+
+    /// The chat whose accounts are of this kind.
+    public Optional<ChatPort> chatForAccounts(String accounts) {
+        return chats.values().stream().filter(chat -> chat.knows(accounts)).findFirst();
+    }
+
+    public Optional<ChatPort> chatAt(Place place) {
+        return Optional.ofNullable(chats.get(place.chat()));
+    }
+
+    /// Checks whether users of other bots share this place and wait for the answer.
+    public boolean isShared(Place place) {
+        return chats.get(place.chat()) instanceof ChatPort.Shared;
+    }
+
+    /// Whether a script may be waiting there for its answer.
+    public boolean isLive(Place place) {
+        return chats.get(place.chat()) instanceof ChatPort.Live;
+    }
+
+    /// Checks whether the run's lines are seen at this place. A script reads only its thread; people read their room.
+    public boolean showsRun(Progress run, Place place) {
+        return run.places().stream()
+                .anyMatch(shown ->
+                        isLive(place) ? shown.equals(place) : shown.room().equals(place.room()));
+    }
+
+    /// Whether a chat of ours has this place.
+    public boolean hasChatFor(Place place) {
+        return chats.containsKey(place.chat());
+    }
+
+    public void addWarning(Supplier<Optional<String>> warning) {
+        warnings.add(warning);
+    }
+
+    /// Returns what is wrong with the bot itself at the moment.
+    public List<String> listWarnings() {
+        return Stream.concat(
+                        listReceiveFailures().stream(), warnings.stream().flatMap(warning -> warning.get().stream()))
+                .toList();
+    }
+
+    private List<String> listReceiveFailures() {
+        return chats.values().stream()
+                .flatMap(
+                        chat -> chat
+                                .receiveFailure()
+                                .map(why -> "I cannot receive messages from " + chat.chat() + ": " + why)
+                                .stream())
+                .sorted()
+                .toList();
+    }
+
+    /// Why nothing is answered at this place at the moment. May take seconds.
+    public Optional<Refusal> refusalFor(Place place) {
+        return chatAt(place).flatMap(chat -> chat.refusalFor(place));
+    }
+
+    /// Returns why the whole plan cannot be read in this chat; empty if it can. If the run is not shown in this chat,
+    /// any chat that shows it will do. May take seconds.
+    public Optional<String> whyPlanUnreadable(Progress run, String chat) {
+        var reasons = new ArrayList<String>();
+        for (var place : run.placeIn(chat).map(List::of).orElseGet(run::places)) {
+            var shown = chats.get(place.chat());
+            var why = shown == null ? Optional.of("no chat shows it") : whyPlanUnreadable(shown, run);
+            if (why.isEmpty()) {
+                return why;
+            }
+            reasons.add(why.get());
+        }
+        return reasons.stream().findFirst().or(() -> Optional.of("no chat shows it"));
+    }
+
+    /// Checks whether this chat has ever shown the whole plan. If the run is not shown there, any chat will do.
+    public boolean hasShownPlan(Progress run, String chat) {
+        return run.placeIn(chat).map(List::of).orElseGet(run::places).stream()
+                .flatMap(place -> chatAt(place).stream())
+                .anyMatch(shown -> shown.showsWholePlan(run.run()));
+    }
+
+    private static Optional<String> whyPlanUnreadable(ChatPort chat, Progress run) {
+        try {
+            return chat.whyPlanUnreadable(run.run());
+        } catch (RuntimeException e) {
+            LOG.error("{} cannot say whether the plan of {} can be read", chat.chat(), run.run(), e);
+            return Optional.of("I cannot check whether it is still there");
+        }
+    }
+
+    /// Returns the outbox entries to write together with the event that these notices describe.
+    List<Outbox.Outgoing> outboxEntries(List<Place> places, List<Notice> notices) {
+        return places.stream()
+                .filter(this::usesOutbox)
+                .flatMap(place -> notices.stream().map(notice -> new Outbox.Outgoing(place, notice)))
+                .toList();
+    }
+
+    private boolean usesOutbox(Place place) {
+        return isShared(place) || chats.get(place.chat()) instanceof ChatPort.Queued;
+    }
+
+    /// Delivers notices that are already recorded with their outbox entries. One failing chat does not affect others.
+    void sendRecorded(List<Place> places, List<Notice> notices) {
+        places.forEach(place -> sendRecorded(place, notices));
+    }
+
+    private void sendRecorded(Place place, List<Notice> notices) {
+        switch (chats.get(place.chat())) {
+            case null ->
+                LOG.warn(
+                        "no chat serves {}; not told: {}",
+                        place.room(),
+                        notices.stream().map(Notice::text).toList());
+            case ChatPort.Live live -> notices.forEach(notice -> showLive(live, place, notice));
+            case ChatPort.Queued queued -> wakeSender(queued);
+            case ChatPort other -> throw unknownChatKind(other);
+        }
+    }
+
+    /// Sends a notice that is not part of the audit record. For a chat that can be unreachable it is first written
+    /// to the outbox, which can throw a StoreException.
+    public void tell(Place place, Notice notice) {
+        switch (chats.get(place.chat())) {
+            case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), notice.text());
+            case ChatPort.Shared shared -> {
+                showLive(shared, place, notice);
+                forwardToOtherBots(place, notice);
+            }
+            case ChatPort.Live live -> showLive(live, place, notice);
+            case ChatPort.Queued queued -> {
+                outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+                wakeSender(queued);
+            }
+            case ChatPort other -> throw unknownChatKind(other);
+        }
+    }
+
+    /// Sends a message of the watch, even if the store cannot be written.
+    public void tellIncident(Place place, Notice.Incident incident) {
+        var message = place.room() + " " + incident.id();
+        if (!unstored.contains(message)) {
+            try {
+                tell(place, incident);
+                return;
+            } catch (Journal.JournalException e) {
+                LOG.error("a message of the watch goes to {} without being stored", place.room(), e);
+                unstored.add(message);
+            }
+        }
+        if (chats.get(place.chat()) instanceof ChatPort.Queued queued) {
+            queued.tellUnstored(place, incident);
+        }
+    }
+
+    /// Sends an answer whose text gives these times. A terminal shows them as they are, in UTC.
+    public void tell(Place place, Notice answer, List<Instant> times) {
+        var text = answer.text();
+        var given = times.stream()
+                .distinct()
+                .filter(time -> text.contains(Utc.clock(time)))
+                .toList();
+        tell(place, isLive(place) || given.isEmpty() ? answer : new Notice.Timed(answer, given));
+    }
+
+    public void answerInRoom(Incoming incoming, String text) {
+        tell(incoming.place(), new Notice.Answered(text));
+    }
+
+    public void answerAsker(Incoming incoming, String text) {
+        tell(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER));
+    }
+
+    /// Answers in this room, and repeats the text in the other rooms of a cluster.
+    public void answerInAllRooms(Incoming incoming, List<String> rooms, String text) {
+        answerInRoom(incoming, text);
+        rooms.stream()
+                .filter(room -> !room.equals(incoming.place().room()))
+                .forEach(room -> tell(new Place(room, ""), new Notice.Answered(text)));
+    }
+
+    public void refuseInRoom(Incoming incoming, Refusal refusal) {
+        tell(incoming.place(), new Notice.Refused(refusal));
+    }
+
+    public void refuseToAsker(Incoming incoming, Refusal refusal) {
+        tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+
+    /// Refuses a typed command in the room, which has read it, and a click only to its sender.
+    public void refuse(Incoming incoming, Refusal refusal) {
+        var isClick = incoming.delivery()
+                .filter(id -> id.startsWith("click/") || id.startsWith("form/"))
+                .isPresent();
+        tell(incoming.place(), new Notice.Refused(refusal, isClick ? Notice.Audience.ASKER : Notice.Audience.ROOM));
+    }
+
+    /// Posts the notice with these buttons, where the chat has buttons.
+    public void tellWithButtons(Place place, Notice notice, List<CommandButton> buttons, Instant... times) {
+        var commands = buttons.stream().map(CommandButton::command).toList();
+        var offered = isLive(place) || commands.isEmpty() ? notice : new Notice.Offered(notice.text(), commands);
+        tell(place, offered, List.of(times));
+    }
+
+    /// Passes on to other bots a notice that local users already have. If the store fails here, this bot loses its
+    /// leadership. The delivered message then counts as interrupted, and the next leader reports that.
+    private void forwardToOtherBots(Place place, Notice notice) {
+        try {
+            outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+        } catch (Journal.JournalException e) {
+            LOG.warn("not told in {} at other bots: {}", place.room(), notice.text(), e);
+        }
+    }
+
+    /// Reports an internal failure. If the store itself has failed, the report only reaches the log.
+    public void reportFailure(Place place, String run, String text) {
+        try {
+            tell(place, new Notice.Broken(run, text));
+        } catch (Journal.JournalException e) {
+            LOG.error("not told in {}: {}", place.room(), text, e);
+        }
+    }
+
+    private static void showLive(ChatPort.Live chat, Place place, Notice notice) {
+        try {
+            chat.tell(place, notice);
+        } catch (RuntimeException e) {
+            LOG.error("{} did not take a notice for {}", place.chat(), place.room(), e);
+        }
+    }
+
+    private static void wakeSender(ChatPort.Queued chat) {
+        try {
+            chat.wakeSender();
+        } catch (RuntimeException e) {
+            LOG.error("{} did not come for its outbox entries; they wait", chat.chat(), e);
+        }
+    }
+
+    private static IllegalStateException unknownChatKind(ChatPort chat) {
+        return new IllegalStateException(chat.chat() + " is neither a live chat nor one with an outbox");
+    }
+}

@@ -1,0 +1,88 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Adds to an observation what the bot itself is doing to the cluster, so that its own steps are not taken for
+/// faults.
+public final class OpenRuns {
+    private OpenRuns() {}
+
+    public static ClusterState addTo(ClusterState seen, RunRecorder recorder) {
+        return seen.with(seen.exam().beside(listFor(seen.name(), recorder)));
+    }
+
+    public static List<OpenRun> listFor(ClusterName cluster, RunRecorder recorder) {
+        return recorder.openRuns(cluster).stream()
+                .map(run -> toOpenRun(run, stateOf(run, recorder), failureLine(run, recorder)))
+                .toList();
+    }
+
+    /// For a run that is about to halt.
+    public static OpenRun asHalted(Progress run, boolean retryCanWork, RunRecorder recorder) {
+        return toOpenRun(run, haltedState(run, retryCanWork, recorder), "");
+    }
+
+    private static OpenRun toOpenRun(Progress run, OpenRun.State state, String failure) {
+        var plan = run.plan();
+        var hosts = plan.steps().stream()
+                .limit(run.begun())
+                .filter(step -> step.changes() && step.risk() != Risk.READ_ONLY)
+                .flatMap(step -> step.effects().host().stream())
+                .collect(Collectors.toSet());
+        return new OpenRun(
+                run.digest().brief(),
+                plan.title(),
+                state,
+                run.mark() + " of " + run.steps(),
+                run.updated(),
+                hosts,
+                run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip(),
+                Set.copyOf(run.started().keySet()),
+                failure);
+    }
+
+    /// A halt has its cause in its first line.
+    private static String failureLine(Progress run, RunRecorder recorder) {
+        return run.state() != RunState.NEEDS_PERSON
+                ? ""
+                : recorder.eventsNewestFirst(run.run())
+                        .flatMap(event ->
+                                event instanceof RunEvent.NeedsPerson(var why, _) ? why.lines() : Stream.empty())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static OpenRun.State stateOf(Progress run, RunRecorder recorder) {
+        return switch (run.state()) {
+            case WAITING, DONE, FAILED, DENIED, EXPIRED, VOID -> OpenRun.State.WAITING;
+            case RUNNING, PAUSED -> OpenRun.State.RUNNING;
+            case STOPPED -> OpenRun.State.STOPPED;
+            case NEEDS_PERSON -> haltedState(run, run.choices().contains("retry"), recorder);
+        };
+    }
+
+    private static OpenRun.State haltedState(Progress run, boolean retryCanWork, RunRecorder recorder) {
+        if (!retryCanWork) {
+            return OpenRun.State.STUCK;
+        }
+        var events = recorder.entries(run.run()).stream().map(Entry::event).toList();
+        // An undo is one try as a whole, since what stops one of its steps mostly stops the next.
+        var sinceProgress = run.mark().isBack()
+                ? events.stream().dropWhile(event -> !(event instanceof RunEvent.AbortAsked))
+                : events.reversed().stream().takeWhile(event -> !(event instanceof RunEvent.Verified));
+        var wasRetried = sinceProgress.anyMatch(RunEvent.RetryAsked.class::isInstance);
+        return wasRetried ? OpenRun.State.HALTED_AGAIN : OpenRun.State.HALTED;
+    }
+}

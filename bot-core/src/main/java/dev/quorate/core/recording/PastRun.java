@@ -1,0 +1,204 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.RecordedSnapshotUses;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// What one run says about the past of its cluster.
+///
+/// - `id`: that of its plan; for a restore, the new one
+/// - `replaced`: the id before a restore or the end of a split, if its plan names it
+/// - `suffix`: under which a restore sets the old data aside
+/// - `served`: whether it has passed a point of no return, or has left a majority started; after that a restored
+///   cluster has clients
+/// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
+/// - `hosts`: those of its plan, unless an abort has given them back to the cluster that served before
+/// - `leftToJoin`: the hosts that its plan empties, and leaves to a later `add member`
+/// - `replaces`: whether its plan takes members out and brings their hosts back
+/// - `at`: of its last event
+record PastRun(
+        RecordedSnapshotUses snapshots,
+        Kind kind,
+        ClusterId id,
+        Optional<ClusterId> replaced,
+        Optional<String> suffix,
+        RunState state,
+        boolean touched,
+        boolean served,
+        long revision,
+        List<Address> hosts,
+        List<Address> leftToJoin,
+        boolean replaces,
+        Instant at) {
+    enum Kind {
+        ORDINARY,
+        RECOVERY,
+        /// A recovery that keeps one side of a split, whose id may not be on record.
+        SPLIT_RECOVERY,
+        RESTORE
+    }
+
+    static PastRun of(List<Entry> entries) {
+        if (entries.isEmpty()) {
+            throw new Journal.JournalException("the record has nothing of a run that it lists");
+        }
+        var run = Progress.of(entries);
+        var plan = run.plan();
+        var kind = classify(plan);
+        return new PastRun(
+                findSnapshotUses(run, kind),
+                kind,
+                plan.clusterId(),
+                findReplacedId(plan),
+                plan.actions(Action.SetAside.class)
+                        .map(Action.SetAside::suffix)
+                        .findFirst()
+                        .filter(_ -> kind == Kind.RESTORE),
+                run.state(),
+                run.touched(),
+                run.pointsPassed().stream().anyMatch(step -> step <= run.verified())
+                        || (kind == Kind.RESTORE && leavesMajorityStarted(run)),
+                kind == Kind.RESTORE && !run.touched() ? 0 : highestRevision(plan),
+                gaveBackServingCluster(run) ? List.of() : affectedHosts(run),
+                plan.leftToJoin(),
+                plan.ask().runbook().startsWith("replace-"),
+                entries.getLast().at());
+    }
+
+    /// A host that is gone has no focus, but a plan that has removed its member has dealt with it. A plan that only
+    /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
+    private static List<Address> affectedHosts(Progress run) {
+        var plan = run.plan();
+        var removed = plan.actions(Action.RemoveMember.class)
+                .filter(_ -> run.state() == RunState.DONE)
+                .flatMap(removal ->
+                        plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
+                .toList();
+        var onlyCleansUp = !removed.isEmpty()
+                && removed.stream().noneMatch(Arithmetic.Seat::voter)
+                && plan.steps().stream()
+                        .allMatch(step -> step.effects().starts().isEmpty());
+        return onlyCleansUp
+                ? List.of()
+                : Stream.concat(
+                                plan.focus().stream().map(HostFocus::address),
+                                removed.stream().map(seat -> seat.peerUrl().address()))
+                        .distinct()
+                        .toList();
+    }
+
+    /// Only the restore of a cluster that serves begins with a snapshot.
+    private static boolean gaveBackServingCluster(Progress run) {
+        var plan = run.plan();
+        return plan.makesItAnew()
+                && plan.step(1).effects().pace() == Effects.Pace.DOWNLOADS_DATA
+                && run.state() == RunState.FAILED
+                && run.mark().isBack()
+                && run.left().isEmpty()
+                && !leavesMajorityStarted(run);
+    }
+
+    /// A restore that was given up is not undone once its members may have elected a leader.
+    private static boolean leavesMajorityStarted(Progress run) {
+        var plan = run.plan();
+        var starts = IntStream.rangeClosed(1, plan.steps().size())
+                .filter(number -> plan.step(number).effects().starts().isPresent())
+                .boxed()
+                .toList();
+        var standing = starts.stream()
+                .filter(number -> number <= run.mark().step() || run.left().contains(number))
+                .count();
+        return run.state() == RunState.FAILED && run.mark().isBack() && 2 * standing > starts.size();
+    }
+
+    /// `quiet` is on record without an observation.
+    boolean hasClusterId() {
+        return !id.equals(new ClusterId(0));
+    }
+
+    boolean isDone() {
+        return state == RunState.DONE;
+    }
+
+    /// Whether people have approved that the cluster continues from another copy, and it does.
+    boolean replacesHistory() {
+        return (kind == Kind.RESTORE || kind == Kind.SPLIT_RECOVERY) ? served : kind == Kind.RECOVERY && isDone();
+    }
+
+    List<Address> hostsHeldDown() {
+        if (isDone()) {
+            return leftToJoin;
+        }
+        return (kind != Kind.ORDINARY || replaces) && touched ? hosts : List.of();
+    }
+
+    private static Kind classify(Plan plan) {
+        if (plan.makesItAnew()) {
+            return Kind.RESTORE;
+        }
+        if (!plan.sides().isEmpty()) {
+            return Kind.SPLIT_RECOVERY;
+        }
+        return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;
+    }
+
+    private static Optional<ClusterId> findReplacedId(Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(Action.RestoreData.class::isInstance)
+                .map(Action.RestoreData.class::cast)
+                .findFirst()
+                .flatMap(made -> Lineage.replacedWith(made.token()))
+                .or(() -> plan.steps().stream()
+                        .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide kept
+                                ? kept.knownAs().stream()
+                                : Stream.empty())
+                        .findFirst());
+    }
+
+    private static long highestRevision(Plan plan) {
+        return plan.steps().stream()
+                .mapToLong(step -> step.after() instanceof ClusterCheck.AllHealthy(_, var revision)
+                        ? revision
+                        : step.after() instanceof RecoveryCheck.Reached(var least) ? least : 0)
+                .max()
+                .orElse(0);
+    }
+
+    private static RecordedSnapshotUses findSnapshotUses(Progress run, Kind kind) {
+        var plan = run.plan();
+        var purpose = kind == Kind.RESTORE
+                ? Provenance.Purpose.BEFORE_RESTORE
+                : plan.ask().runbook().equals("save-snapshot")
+                        ? Provenance.Purpose.REQUESTED
+                        : Provenance.Purpose.BEFORE_REPAIR;
+        return new RecordedSnapshotUses(
+                plan.actions(Action.SaveSnapshot.class)
+                        .filter(_ -> run.begun() > 0)
+                        .collect(Collectors.toMap(Action.SaveSnapshot::fileName, _ -> purpose, (first, _) -> first)),
+                plan.actions(Action.SendSnapshot.class)
+                        .map(Action.SendSnapshot::fileName)
+                        .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                        .findFirst());
+    }
+}

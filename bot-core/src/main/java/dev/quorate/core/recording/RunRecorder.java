@@ -1,0 +1,267 @@
+package dev.quorate.core.recording;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.ThreadLines;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the open runs in memory, always equal to the audit record. It first works out an event's effect and its
+/// notices. It then writes both in one transaction. Last it updates memory and notifies the live chats. If the audit
+/// record refuses, nothing has happened.
+///
+/// Every event is posted everywhere the run is shown, so that all copies of its card agree.
+public final class RunRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(RunRecorder.class);
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Journal audit;
+    private final Notifier notifier;
+    private final EndpointChooser endpointChooser;
+    private final CheckpointSender checkpoints;
+    private final Clock clock;
+    private final LineageReader lineages;
+    /// Written under the lock only.
+    private final Map<RunId, Progress> open = new ConcurrentSkipListMap<>();
+
+    /// Runs whose last append failed, possibly after it took effect, so the event may or may not be recorded. They are
+    /// reread before anything else is decided.
+    private final Set<RunId> doubtful = new TreeSet<>();
+
+    private final Map<RunState, Long> closed = new ConcurrentHashMap<>();
+
+    private volatile Consumer<Progress> onProposed = _ -> {};
+
+    public RunRecorder(
+            Journal audit,
+            Notifier notifier,
+            EndpointChooser endpointChooser,
+            CheckpointSender checkpoints,
+            Clock clock) {
+        this.audit = audit;
+        this.notifier = notifier;
+        this.endpointChooser = endpointChooser;
+        this.checkpoints = checkpoints;
+        this.clock = clock;
+        this.lineages = new LineageReader(audit);
+    }
+
+    /// `listener` gets each new run once it is recorded. It runs under the lock.
+    public void onProposed(Consumer<Progress> listener) {
+        onProposed = listener;
+    }
+
+    /// Reads what was open when the bot went down.
+    public synchronized Collection<Progress> loadOpenRuns() {
+        open.clear();
+        doubtful.clear();
+        audit.openRuns().forEach(run -> open.put(run, Progress.of(audit.entries(run))));
+        return List.copyOf(open.values());
+    }
+
+    public synchronized Progress propose(Request request, Place place, List<Place> mirrors) {
+        var plan = request.plan();
+        var run =
+                new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
+        var entry = new Entry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
+        var proposed = writeAndNotify(entry, Progress.of(List.of(entry)));
+        onProposed.accept(proposed);
+        return proposed;
+    }
+
+    /// Records what needs neither a vote nor a run, and shows no card for it.
+    public synchronized void recordWithoutRun(Request request, Place place, String summary) {
+        var run = new RunId(
+                STAMP.format(request.posted()) + "-" + request.plan().digest().brief());
+        var proposal = audit.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
+        audit.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
+        onProposed.accept(Progress.of(List.of(proposal)));
+    }
+
+    public synchronized Progress append(RunId run, RunEvent event) {
+        var before = progress(run);
+        if (before.state().over()) {
+            throw new IllegalStateException("run " + run + " is over; nothing can happen to it any more");
+        }
+        var entry = new Entry(run, before.sequence() + 1, clock.now(), event);
+        return writeAndNotify(entry, before.with(entry));
+    }
+
+    /// Appends the intention to do a step. Returns false instead if somebody has said `stop`.
+    public synchronized boolean appendUnlessStopped(RunId run, RunEvent.Intended event) {
+        var free = !progress(run).stopAsked();
+        if (free) {
+            append(run, event);
+        }
+        return free;
+    }
+
+    /// Appends an event for a person's command. Returns empty if the run has ended in the meantime.
+    public synchronized Optional<Progress> appendIfOpen(RunId run, RunEvent event) {
+        return progress(run).state().over() ? Optional.empty() : Optional.of(append(run, event));
+    }
+
+    private Progress writeAndNotify(Entry entry, Progress after) {
+        var notified = new ArrayList<Notice>();
+        var attested = new ArrayList<Notice>();
+        doubtful.add(entry.run());
+        audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
+            var notices = endpointChooser.createNotices(entry.event(), after, end);
+            var before = open.getOrDefault(entry.run(), after);
+            notified.addAll(ThreadLines.abridged(entry.event(), before, after, end, notices));
+            attested.addAll(checkpoints.createNotices(after, end));
+            var outgoing = new ArrayList<Outbox.Outgoing>();
+            for (var place : after.places()) {
+                var lines = notifier.isLive(place)
+                        ? notified
+                        : ThreadLines.of(entry.event(), before, after, place.chat(), notices);
+                outgoing.addAll(notifier.outboxEntries(List.of(place), lines));
+            }
+            outgoing.addAll(checkpoints.outboxEntries(after, attested));
+            return outgoing;
+        });
+        doubtful.remove(entry.run());
+        updateCache(after);
+        notifier.sendRecorded(after.places(), notified);
+        checkpoints.sendRecorded(after, attested);
+        return after;
+    }
+
+    private void updateCache(Progress now) {
+        if (now.state().over()) {
+            open.remove(now.run());
+            closed.merge(now.state(), 1L, Long::sum);
+        } else {
+            open.put(now.run(), now);
+        }
+    }
+
+    /// Rereads the doubtful runs. Throws a StoreException if the audit record cannot be read; then nothing is
+    /// decided.
+    private void rereadUncertainRuns() {
+        for (var run : List.copyOf(doubtful)) {
+            var entries = audit.entries(run);
+            if (entries.isEmpty()) {
+                dropLostRun(run);
+            } else {
+                updateCache(Progress.of(entries));
+            }
+            doubtful.remove(run);
+        }
+    }
+
+    /// Drops a run that the database has lost, as happens on a failover to a lagging server. If kept, the run would
+    /// break all code that goes through the open runs.
+    private void dropLostRun(RunId run) {
+        Optional.ofNullable(open.remove(run)).ifPresent(lost -> {
+            LOG.error("run {} was on record and is not any more", run);
+            var text = "Plan " + lost.digest().brief()
+                    + " is not in my record any more: the database has lost it. Ask again for a plan.";
+            lost.places().forEach(place -> notifier.reportFailure(place, run.value(), text));
+        });
+    }
+
+    public synchronized Progress progress(RunId run) {
+        rereadUncertainRuns();
+        return Optional.ofNullable(open.get(run)).orElseGet(() -> read(run));
+    }
+
+    private Progress read(RunId run) {
+        var entries = audit.entries(run);
+        if (entries.isEmpty()) {
+            throw new Journal.JournalException("the record has nothing of run " + run + " any more");
+        }
+        return Progress.of(entries);
+    }
+
+    public synchronized List<Progress> openRuns() {
+        rereadUncertainRuns();
+        return List.copyOf(open.values());
+    }
+
+    public synchronized List<Progress> openRuns(ClusterName cluster) {
+        return openRuns().stream()
+                .filter(run -> run.plan().ask().cluster().equals(cluster))
+                .toList();
+    }
+
+    /// Returns the open runs whose plan's digest begins with this word, or whose id equals it.
+    public synchronized List<Progress> findOpenRuns(String word) {
+        return openRuns().stream()
+                .filter(run ->
+                        run.digest().startsWith(word) || run.run().value().equals(word))
+                .toList();
+    }
+
+    /// Finds runs of these clusters only.
+    public List<Progress> findOpenRuns(String word, Collection<ClusterName> clusters) {
+        return findOpenRuns(word).stream()
+                .filter(progress -> clusters.contains(progress.plan().ask().cluster()))
+                .toList();
+    }
+
+    /// Returns the newest run of these clusters, open or not, whose plan's digest has this prefix.
+    public Optional<Progress> findNewestRun(String digest, Collection<ClusterName> clusters) {
+        var brief = "-" + digest.substring(0, Math.min(8, digest.length()));
+        return clusters.stream()
+                .flatMap(cluster -> audit.runs(cluster).stream())
+                .filter(run -> run.value().contains(brief))
+                .map(this::progress)
+                .filter(run -> run.digest().startsWith(digest))
+                .findFirst();
+    }
+
+    /// Takes no lock, so that a store that hangs delays no scrape.
+    public RunActivity activity() {
+        return new RunActivity(List.copyOf(open.values()), closed);
+    }
+
+    public LineageReader lineages() {
+        return lineages;
+    }
+
+    /// Posts to the run's rooms something that cannot be recorded. Takes no lock, because the lock's holder may be
+    /// waiting for the very store whose outage is being reported.
+    public void reportFailure(RunId run, String text) {
+        Optional.ofNullable(open.get(run))
+                .ifPresent(known -> known.places().forEach(place -> notifier.reportFailure(place, run.value(), text)));
+    }
+
+    public List<Entry> entries(RunId run) {
+        return audit.entries(run);
+    }
+
+    public Stream<RunEvent> eventsNewestFirst(RunId run) {
+        return entries(run).reversed().stream().map(Entry::event);
+    }
+
+    public Journal auditRecord() {
+        return audit;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.observe.ElectionTimeout;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Mask;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.HostPort.Acted;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.run.Mark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
+/// and lets no action that can start etcd through without the gate.
+record ActionExecutor(Watched cluster, Gate gate) {
+
+    interface Gate {
+        /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
+        /// observation that the step has just taken, unless something was changed since.
+        Optional<StartVerdict> findObjection(Mark mark, Action action, Optional<ClusterState> current)
+                throws InterruptedException;
+
+        /// Whether etcd has to be masked while this start is refused, so that no other unit starts it.
+        default boolean needsMask(Action.Starts start) {
+            return false;
+        }
+    }
+
+    sealed interface Result {}
+
+    /// The outcome of the last action that was sent.
+    record Sent(Acted acted) implements Result {}
+
+    /// The gate has refused this action. Those before it have succeeded.
+    record Blocked(Action action, StartVerdict verdict) implements Result {
+        Address host() {
+            return action.effects().host().orElseThrow();
+        }
+    }
+
+    /// The result includes the host's state right after the last action, if that host is in the focus. `saving`
+    /// receives the progress of a snapshot download.
+    Result execute(
+            Mark mark,
+            List<Action> actions,
+            ClusterState seen,
+            List<HostFocus> focus,
+            Duration deadline,
+            SnapshotReader.Transfer saving)
+            throws InterruptedException {
+        var notes = new ArrayList<String>();
+        Optional<HostView> view = Optional.empty();
+        var current = Optional.of(seen);
+        for (var action : withUnmaskFirst(actions, seen)) {
+            var objection = action.effects().mayStartEtcd()
+                    ? gate.findObjection(mark, action, current)
+                    : Optional.<StartVerdict>empty();
+            if (objection.isPresent()) {
+                action.as(Action.Starts.class)
+                        .filter(gate::needsMask)
+                        .ifPresent(start -> maskIfStopped(start, focus, deadline));
+                return new Blocked(action, objection.get());
+            }
+            var acted = execute(action, seen, focus, deadline, saving);
+            if (!(acted.outcome() instanceof Outcome.Done(var said))) {
+                return new Sent(acted);
+            }
+            notes.addAll(said);
+            view = acted.view();
+            current = Optional.empty();
+        }
+        return new Sent(new Acted(new Outcome.Done(notes), view));
+    }
+
+    /// Observes the host first, since a fence would stop an etcd that somebody has started meanwhile.
+    private void maskIfStopped(Action.Starts start, List<HostFocus> focus, Duration deadline) {
+        var known = focus.stream()
+                .filter(host -> host.address().equals(start.host()))
+                .findFirst();
+        if (cluster.hosts()
+                .observe(start.host(), known, deadline)
+                .unit()
+                .filter(HostView.UnitFacts::stopped)
+                .isPresent()) {
+            var _ = cluster.hosts().act(new Action.Fence(start.host(), start.unit()), deadline);
+        }
+    }
+
+    /// A masked unit shows neither its settings nor its version, and the gate needs both. Lifting a mask starts
+    /// nothing.
+    private List<Action> withUnmaskFirst(List<Action> actions, ClusterState seen) {
+        var all = new ArrayList<Action>();
+        for (var action : actions) {
+            action.as(Action.UnmaskAndStart.class)
+                    .filter(start -> actions.size() > 1
+                            || seen.unit(start.host())
+                                    .filter(unit -> !unit.masked() && !unit.needsReload())
+                                    .isEmpty())
+                    .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
+            action.as(Action.Starts.class)
+                    .filter(start -> gate.needsMask(start)
+                            && seen.unit(start.host()).filter(Mask::isOurs).isPresent())
+                    .ifPresent(start -> all.add(new Action.UnmaskAndReload(start.host(), start.unit())));
+            all.add(action);
+        }
+        return all;
+    }
+
+    private Acted execute(
+            Action action,
+            ClusterState seen,
+            List<HostFocus> focus,
+            Duration deadline,
+            SnapshotReader.Transfer saving) {
+        return switch (action) {
+            case Action.Look _ -> Acted.blindly(new Outcome.Done(List.of()));
+            case Action.OnHost onHost ->
+                focus.stream()
+                        .filter(known -> known.address().equals(onHost.host()))
+                        .findFirst()
+                        .map(known -> cluster.hosts().actAndLook(onHost, known, deadline))
+                        .orElseGet(() -> Acted.blindly(cluster.hosts().act(onHost, deadline)));
+            case Action.OnCluster onCluster ->
+                Acted.blindly(
+                        seen.health() instanceof ClusterHealth.Clear health
+                                ? callEtcd(onCluster, seen, health, deadline, saving)
+                                : new Outcome.Refused("I cannot see the cluster clearly right now"));
+        };
+    }
+
+    private Outcome callEtcd(
+            Action.OnCluster action,
+            ClusterState seen,
+            ClusterHealth.Clear health,
+            Duration deadline,
+            SnapshotReader.Transfer saving) {
+        var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
+        var callDeadline = isPrompt ? ElectionTimeout.on(seen.hosts()).forCall() : deadline;
+        return ResolvedCall.resolve(action, seen, health)
+                .map(found -> found.call() instanceof EtcdCall.Save save
+                        ? cluster.etcd().save(save, found.via(), deadline, saving)
+                        : cluster.etcd().call(found.call(), found.via(), callDeadline))
+                .orElseGet(() -> new Outcome.Refused("the member or the leader is missing"));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DependentUnits;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RestartCheck;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// Ends an abort with the approved steps that start the units which depend on etcd. They cannot be undos: the way
+/// back may end before it reaches the stop, and a unit that fails must not keep the next member from starting. Each
+/// action follows from an observation, so this can begin anew after a crash.
+///
+/// - `mayAct`: false if the run is to leave everything as it is
+record DependentUnitRestorer(
+        Progress progress,
+        BooleanSupplier mayAct,
+        RunRecorder recorder,
+        RunObserver observer,
+        ActionExecutor executor,
+        Clock clock) {
+    /// The cluster takes no other plan meanwhile, so this is shorter than a step's wait.
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /// Returns what came of it, in sentences with a leading space each.
+    String restore() throws InterruptedException {
+        var words = new StringBuilder();
+        for (var number = progress.verified() + 1; number <= progress.steps(); number++) {
+            var start = plan().step(number)
+                    .action()
+                    .as(Action.StartDependents.class)
+                    .filter(action -> wasStopped(action.host()));
+            if (start.isPresent()) {
+                words.append(restore(Mark.forward(number), start.get()));
+            }
+        }
+        return words.toString();
+    }
+
+    private String restore(Mark mark, Action.StartDependents planned) throws InterruptedException {
+        var host = planned.host();
+        var units = Stream.concat(planned.units().stream(), planned.onlyAfterAbort().stream())
+                .toList();
+        var seen = observer.observeAll();
+        var etcd = seen.unit(host);
+        if (etcd.isEmpty()) {
+            return " I could not check " + String.join(", ", units) + " on " + host + ".";
+        }
+        var check = new RestartCheck.DependentsRun(host, units, List.of());
+        var isDown = etcd.get().stopped() && !etcd.get().awaitsManifest();
+        if (!isDown && !check.missing(seen).isEmpty()) {
+            var wait = new PollTimer(clock, TIMEOUT);
+            var isSent = tryAction(
+                    mark,
+                    "starting " + String.join(", ", units),
+                    new Action.StartDependents(host, units, List.of()),
+                    seen);
+            seen = observer.observeAll();
+            while (isSent && !check.missing(seen).isEmpty() && wait.hasTimeLeft()) {
+                wait.pause();
+                seen = observer.observeAll();
+            }
+        }
+        var missing = check.missing(seen);
+        return (missing.isEmpty()
+                        ? " Running on " + host + ": " + String.join(", ", units) + "."
+                        : " Not running on " + host + ": " + String.join(", ", missing)
+                                + (isDown
+                                        ? ". Once etcd runs there, and not before, type `systemctl start "
+                                        : ". To see why, type there `systemctl status ")
+                                + String.join(" ", missing) + "`.")
+                + (isDown && !etcd.get().masked() && !isHostUnchanged(host, seen)
+                        ? maskEtcd(mark, host, etcd.get().name(), seen)
+                        : "");
+    }
+
+    /// Keeps the restart of a dependent unit from starting an etcd that the abort leaves stopped.
+    private String maskEtcd(Mark mark, Address host, String unit, ClusterState seen) throws InterruptedException {
+        var starting = String.join(" or ", DependentUnits.findOnHost(host, seen).listEtcdStarters());
+        if (starting.isEmpty()) {
+            return "";
+        }
+        return tryAction(mark, "masking " + unit, new Action.Fence(host, unit), seen)
+                        && new HostCheck.Fenced(host, unit).on(observer.observeAll()) instanceof Verdict.Holds
+                ? " I masked " + unit + " there, because a restart of " + starting + " would start it."
+                : " A restart of " + starting + " would start etcd there, even if that is not safe.";
+    }
+
+    private boolean tryAction(Mark mark, String what, Action.OnHost action, ClusterState seen)
+            throws InterruptedException {
+        if (!mayAct.getAsBoolean() || !isUnchanged("machine/" + action.host(), seen)) {
+            return false;
+        }
+        recorder.append(progress.run(), new RunEvent.Advanced(mark, what + " on " + action.host()));
+        return executor.execute(mark, List.of(action), seen, plan().focus(), TIMEOUT, _ -> true)
+                        instanceof ActionExecutor.Sent(var acted)
+                && !(acted.outcome() instanceof Outcome.Refused);
+    }
+
+    private boolean wasStopped(Address host) {
+        return plan().steps().stream()
+                .limit(progress.begun())
+                .anyMatch(step -> step.effects().stops()
+                        && step.effects().host().filter(host::equals).isPresent());
+    }
+
+    private boolean isHostUnchanged(Address host, ClusterState seen) {
+        return progress.mark().step() < 1 && isUnchanged("run/" + host, seen) && isUnchanged("data/" + host, seen);
+    }
+
+    private boolean isUnchanged(String fact, ClusterState seen) {
+        return Objects.equals(
+                plan().fingerprint().facts().get(fact),
+                seen.fingerprint().facts().get(fact));
+    }
+
+    private Plan plan() {
+        return progress.plan();
+    }
+}

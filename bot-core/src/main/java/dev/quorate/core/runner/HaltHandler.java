@@ -1,0 +1,252 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.notice.DriftText;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.LogQuote;
+import dev.quorate.core.notice.Sentences;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.recording.OpenRuns;
+import dev.quorate.core.recording.RevisionTracker;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Absence;
+import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Ends a run's work: hands it to a person with the cause and the commands that can work, or voids a plan that has
+/// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip
+/// an undo.
+record HaltHandler(
+        RunId run,
+        RunRecorder recorder,
+        ClusterReader cluster,
+        RevisionTracker past,
+        Function<Inventory, Planner> planners,
+        Clock clock) {
+    private static final int MOST_FINDINGS = 2;
+
+    /// How the audit record shows that a run has taken itself back.
+    static final RunEvent TAKEN_BACK = new RunEvent.AbortAsked("Quorate");
+
+    /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
+    boolean onStepFailed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
+        if (meetsSkippedObstacle(progress, seen) || isRefusedLikeASkippedUndo(progress)) {
+            recorder.append(run, new RunEvent.Skipped(progress.mark()));
+            return true;
+        }
+        var step = diagnose(progress, seen, !hopeless);
+        var quote = LogQuote.heard(recorder.entries(run), progress.mark())
+                .or(() -> LogQuote.seen(seen, suspectHosts(progress, seen)))
+                .orElse("");
+        return handOver(
+                Sentences.lines(
+                        progress.mark() + " failed: " + Sentences.ended(progress.last()) + quote,
+                        HaltedRunText.of(progress)),
+                !hopeless,
+                step);
+    }
+
+    /// Whoever skips an undo for a host that is out of reach, or for a quorum that is missing or at stake, is not
+    /// asked again for each step that fails for the same reason. Only a step of the risk DISASTER works without a
+    /// quorum.
+    private boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
+        var plan = progress.plan();
+        var step = plan.step(progress.mark().step());
+        var host = step.effects().host();
+        var canSpareMember = seen.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().failureTolerance() > 0;
+        return progress.mark().isBack()
+                && progress.left().stream()
+                        .map(plan::step)
+                        .anyMatch(skipped ->
+                                (host.filter(at -> seen.facts(at).isEmpty()).isPresent()
+                                                && skipped.effects().host().equals(host))
+                                        || (!canSpareMember
+                                                && wasRefusedUntried()
+                                                && step.risk() != Risk.DISASTER
+                                                && skipped.risk() != Risk.DISASTER));
+    }
+
+    /// Several steps may have the same undo, such as the removal of the member that they added, started and promoted.
+    private boolean isRefusedLikeASkippedUndo(Progress progress) {
+        return progress.mark().isBack()
+                && wasRefusedUntried()
+                && recorder.entries(run).stream()
+                        .anyMatch(entry -> entry.event() instanceof RunEvent.Failed(var at, var why, _)
+                                && at.isBack()
+                                && progress.left().contains(at.step())
+                                && why.equals(progress.last()));
+    }
+
+    /// Whether a guard has refused the step, and not its host or etcd.
+    private boolean wasRefusedUntried() {
+        return recorder.eventsNewestFirst(run)
+                .takeWhile(event -> !(event instanceof RunEvent.Verified
+                        || event instanceof RunEvent.Skipped
+                        || event instanceof RunEvent.AbortAsked))
+                .noneMatch(RunEvent.Intended.class::isInstance);
+    }
+
+    boolean onDrift(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
+            throws InterruptedException {
+        if (Drift.isQuorumBack(strange)
+                && progress.touched()
+                && !progress.mark().isBack()
+                && progress.pointsPassed().isEmpty()) {
+            if (wasBotRestarted()) {
+                // A person may have done the rest by hand, or the bot itself in a part of the audit record that is
+                // lost. An undo would then stop a working cluster and set its data aside.
+                var why = "The cluster got a quorum while I was away. Somebody may have finished this run, so I"
+                        + " neither continue nor undo it. Say `diagnose` to see what is left.";
+                recorder.append(run, new RunEvent.Closed(RunState.FAILED, why));
+                return false;
+            }
+            // Clients write again, and nobody has approved the loss of that.
+            recorder.append(
+                    run,
+                    new RunEvent.Failed(
+                            progress.mark(),
+                            "the cluster has a quorum again, and this plan is for one without",
+                            false));
+            return abortRun();
+        }
+
+        var hasFallenBack = Drift.hasRemovedMemberBack(progress, strange);
+        var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
+                + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
+                + describeUnreached(progress, seen)
+                + LogQuote.seen(seen, suspectHosts(progress, seen)).orElse("");
+        if (!progress.touched()) {
+            return halt(progress, why);
+        }
+        var retryCanWork = !Drift.isForGood(strange) && !hasFallenBack;
+        return handOver(
+                Sentences.lines(why, HaltedRunText.of(progress)), retryCanWork, diagnose(progress, seen, retryCanWork));
+    }
+
+    /// Whether the bot has been away since the run last acted.
+    private boolean wasBotRestarted() {
+        return recorder.eventsNewestFirst(run)
+                .takeWhile(event -> !(event instanceof RunEvent.Acted))
+                .anyMatch(RunEvent.Recovered.class::isInstance);
+    }
+
+    /// Before anything was changed the plan is simply void; later a person has to decide.
+    boolean halt(Progress progress, String why) {
+        return progress.touched()
+                ? handOver(Sentences.lines(why, HaltedRunText.of(progress)))
+                : voidPlan(why + " Nothing was changed. Ask again for a new plan.");
+    }
+
+    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is
+    /// left out if it is the command that every halt ends with.
+    private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
+        var halting = OpenRuns.asHalted(progress, retryCanWork, recorder);
+        // The advisor gets the stored data and the past that `diagnose` has too.
+        var read = new Observer(clock)
+                .observe(cluster, new Purpose.MoreDetails(seen), Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
+        var known = past.addPast(read, cluster.inventory());
+        var advice = new Advisor(
+                        planners.apply(cluster.inventory()),
+                        known.with(known.exam().beside(List.of(halting))))
+                .advise();
+        var causes = advice.findings().stream()
+                .filter(finding -> finding.matters()
+                        && !Findings.isOwnRun(finding)
+                        && finding.layer() != Layer.UNKNOWN
+                        && finding.layer() != Layer.CLUSTER)
+                .limit(MOST_FINDINGS)
+                .map(finding -> finding.withCures(List.of()))
+                .toList();
+        if (!causes.isEmpty()) {
+            recorder.append(run, new RunEvent.Diagnosed(causes));
+        }
+
+        var isUsual = advice.nextStep().stream().allMatch(Cure.Command.class::isInstance)
+                && (!retryCanWork
+                        || (causes.isEmpty()
+                                && advice.nextStep().stream()
+                                        .limit(1)
+                                        .anyMatch(cure -> cure.asks(BotCommand.retry(halting)))));
+        return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
+    }
+
+    /// Undoes the steps of a plan whose reason is gone.
+    boolean abortRun() {
+        recorder.append(run, TAKEN_BACK);
+        return true;
+    }
+
+    boolean voidPlan(String why) {
+        recorder.append(run, new RunEvent.Closed(RunState.VOID, why));
+        return false;
+    }
+
+    /// Halts an undo for good. The next `abort` leaves everything as it is.
+    boolean haltUndo(String why) {
+        return handOver(why, false, "");
+    }
+
+    boolean handOver(String why) {
+        return handOver(why, true, "");
+    }
+
+    private boolean handOver(String why, boolean retryCanWork, String nextStep) {
+        var progress = recorder.progress(run);
+        var abort = HaltedRunText.ofAbort(progress);
+        var text = Sentences.lines(
+                why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
+                abort.isEmpty() ? "`abort` ends the run." : abort);
+        recorder.append(
+                run,
+                new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
+        return false;
+    }
+
+    /// Returns the hosts whose logs may explain the halt: those of members that have gone silent, then the step's own.
+    /// A masked unit was stopped by us, so its log is about the time before.
+    private static List<Address> suspectHosts(Progress progress, ClusterState seen) {
+        var absent = Absence.in(progress, seen);
+        var plan = progress.plan();
+        var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
+        var silent = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> absent.contains(host.value()) || absent.contains(Absence.QUORUM));
+        return Stream.concat(silent, own)
+                .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
+                .toList();
+    }
+
+    private static String describeUnreached(Progress progress, ClusterState seen) {
+        var absent = Absence.in(progress, seen);
+        return seen.hosts().stream()
+                .filter(host -> absent.contains(host.address().value()))
+                .map(host -> host instanceof HostView.Unreached gone ? " " + gone.why() + "." : "")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.util.Optional;
+
+/// Records the journal of the host on which a step starts a unit, from before the action until it is verified.
+final class JournalRecorder implements AutoCloseable {
+    private final RunId run;
+    private final HostReader hosts;
+    private final RunRecorder recorder;
+    private final Spool spool;
+    private Optional<JournalBatcher> listening = Optional.empty();
+    private Optional<Address> followed = Optional.empty();
+    private PublishErrorAnnotator errors = new PublishErrorAnnotator();
+
+    JournalRecorder(RunId run, HostReader hosts, RunRecorder recorder, Spool spool) {
+        this.run = run;
+        this.hosts = hosts;
+        this.recorder = recorder;
+        this.spool = spool;
+    }
+
+    /// Starts listening if the action starts a unit; at most once per step.
+    void startFollowing(Mark mark, Action action) {
+        var effects = action.effects();
+        if (!mark.isBack() && effects.starts().isPresent() && listening.isEmpty()) {
+            followed = effects.host();
+            errors = new PublishErrorAnnotator();
+            listening = Optional.of(new JournalBatcher(
+                    hosts, followed.orElseThrow(), effects.starts().get().unit(), () -> spool.create(run)));
+        }
+    }
+
+    void flush(Mark mark) {
+        listening.ifPresent(handler -> record(mark, handler.take()));
+    }
+
+    private void record(Mark mark, JournalBatcher.Batch batch) {
+        var host = followed.orElseThrow();
+        if (!batch.lines().isEmpty()) {
+            recorder.append(run, new RunEvent.Heard(mark, host, errors.annotate(batch.lines())));
+        }
+        batch.beyond()
+                .ifPresent(beyond -> recorder.append(
+                        run, new RunEvent.Spilled(new RunEvent.Heard(mark, host, beyond.last()), beyond.slice())));
+    }
+
+    /// Waits for lines still in transit and records them, because they belong to this step.
+    void finishStep(Mark mark) throws InterruptedException {
+        if (listening.isPresent()) {
+            listening.get().awaitLastLines();
+            record(mark, listening.get().takeAll());
+        }
+        close();
+    }
+
+    @Override
+    public void close() {
+        listening.ifPresent(JournalBatcher::close);
+        listening = Optional.empty();
+    }
+}

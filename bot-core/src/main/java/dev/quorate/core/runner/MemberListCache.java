@@ -1,0 +1,60 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.List;
+
+/// Remembers the member list that an endpoint reported last, for completion while typing. No decision uses it.
+final class MemberListCache implements EtcdPort, ForwardingEtcdReader {
+    private final EtcdPort etcd;
+    private volatile List<Member> members = List.of();
+
+    MemberListCache(EtcdPort etcd) {
+        this.etcd = etcd;
+    }
+
+    @Override
+    public EtcdReader etcd() {
+        return etcd;
+    }
+
+    /// Empty until the first observation.
+    List<Member> members() {
+        return members;
+    }
+
+    @Override
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return cacheMembers(etcd.observe(endpoint, deadline));
+    }
+
+    private EndpointView cacheMembers(EndpointView view) {
+        if (view instanceof EndpointView.Answered answered
+                && answered.reading() instanceof EndpointView.Current(_, var named, _)) {
+            members = named;
+        }
+        return view;
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return cacheMembers(etcd.glance(endpoint, deadline));
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd.call(call, via, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return etcd.save(call, via, still, transfer);
+    }
+}

@@ -1,0 +1,216 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.Sentences;
+import dev.quorate.core.notice.SetAsideText;
+import dev.quorate.core.notice.Summary;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Next;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Executes one permitted plan: asks `Next` what to do, and does it, until the run is over or waits for a person.
+/// Cannot be created without a Permit.
+final class PlanRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(PlanRunner.class);
+
+    private final Permit permit;
+    private final RunId run;
+    private final RunRecorder recorder;
+    private final Clock clock;
+    private final StepRunner steps;
+    private final HaltHandler halts;
+    private final ApproverVerifier approvers;
+    private final Watched cluster;
+    private final BooleanSupplier goingDown;
+    /// The sequence number of the last event when the plan's supporters were last checked.
+    private long passed;
+
+    PlanRunner(Permit permit, RunId run, Watched cluster, RunContext context) {
+        this.permit = permit;
+        this.run = run;
+        this.cluster = cluster;
+        recorder = context.recorder();
+        approvers = context.approvers();
+        clock = context.clock();
+        goingDown = context.goingDown();
+        halts = new HaltHandler(run, recorder, cluster, context.revisionTracker(), context.planners(), clock);
+        steps = new StepRunner(permit.plan(), run, cluster, context, halts);
+    }
+
+    /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
+    void execute() {
+        try (steps) {
+            var lastEvent = recorder.entries(run).getLast().event();
+            var onward = goingDown.getAsBoolean() || passesApproverCheck(recorder.progress(run));
+            if (onward && (lastEvent instanceof RunEvent.RetryAsked || lastEvent instanceof RunEvent.Resumed)) {
+                steps.prepareResume(recorder.progress(run));
+            }
+            for (var isRetry = lastEvent instanceof RunEvent.RetryAsked; onward; isRetry = false) {
+                onward = continueRun(recorder.progress(run), isRetry);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            parkForShutdown();
+        } catch (Journal.JournalException e) {
+            LOG.error("run {} is halted: its record cannot be written", run, e);
+            recorder.reportFailure(
+                    run,
+                    "Run " + run
+                            + " is halted, because its record cannot be written: "
+                            + e.getMessage()
+                            + ". I run nothing that is not on record. Once that is fixed, the run continues within a"
+                            + " minute.");
+        } catch (RuntimeException e) {
+            LOG.error("run {} met a bug", run, e);
+            var _ = halts.handOver(
+                    "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.");
+        }
+    }
+
+    /// Checks the approvers again, whether the run got here by a vote, a command or after a crash. Giving up and
+    /// leaving everything as it is needs no approval.
+    private boolean passesApproverCheck(Progress progress) {
+        var objection = Next.of(progress) instanceof Next.GiveUp
+                ? Optional.<String>empty()
+                : approvers.findObjection(progress, cluster.inventory().rooms());
+        objection.ifPresent(why -> haltOrVoid(progress, why));
+        passed = progress.sequence();
+        return objection.isEmpty();
+    }
+
+    private void haltOrVoid(Progress progress, String why) {
+        if (!progress.touched()) {
+            closeRun(RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
+        } else {
+            var _ = halts.handOver(Sentences.lines(why, HaltedRunText.of(progress)));
+        }
+    }
+
+    /// Repeats the check right before the first change, if anything has happened since execution began.
+    private boolean mayBegin(Progress progress, Mark mark) {
+        return mark.isBack()
+                || !progress.changesFirst(mark)
+                || progress.sequence() == passed
+                || passesApproverCheck(progress);
+    }
+
+    private boolean continueRun(Progress progress, boolean isRetry) throws InterruptedException {
+        if (!permit.digest().equals(progress.digest())) {
+            throw new IllegalStateException("the permit is for another plan");
+        }
+        var next = Next.of(progress);
+        if (goingDown.getAsBoolean() && !isIdle(next)) {
+            parkForShutdown();
+            return false;
+        }
+        return switch (next) {
+            case Next.Begin(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
+            case Next.Prove(var mark) -> isRetry ? steps.verifyAfterRetry(mark) : steps.verify(mark);
+            case Next.FindOut(var mark) -> steps.resolveUnknown(mark);
+            case Next.Stop _ -> {
+                recorder.append(
+                        run,
+                        new RunEvent.Stopped(Sentences.lines(
+                                HaltedRunText.of(progress) + HaltedRunText.ofKubelets(progress),
+                                HaltedRunText.ofFirstAbort(progress))));
+                yield false;
+            }
+            case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
+            case Next.Ask _ -> steps.handOverFailure(progress);
+            case Next.Finish _ -> closeRun(RunState.DONE, Summary.done(progress, recorder.entries(run), clock.now()));
+            case Next.GiveUp _ -> finishAbort(progress);
+            case Next.Wait _, Next.Nothing _ -> false;
+        };
+    }
+
+    /// Repeats a failed check that is the plan's reason. No retry brings a reason back, and the members that were
+    /// stopped for it should not wait for a person.
+    private boolean isReasonGone(Progress progress, Mark mark) throws InterruptedException {
+        var step = permit.plan().step(mark.step());
+        var reason = (step.changes() ? step.before() : step.after()).reason();
+        return !mark.isBack()
+                && reason.isPresent()
+                && progress.pointsPassed().isEmpty()
+                && reason.get().on(observeWithData()) instanceof Verdict.Not(_, var hopeless)
+                && hopeless;
+    }
+
+    /// A plan whose reason has gone has not failed, provided that all of it was undone.
+    private boolean isVoid(Progress progress) {
+        return progress.mark().step() < 1
+                && progress.left().isEmpty()
+                && !describeSelfAbort().isEmpty();
+    }
+
+    private String describeSelfAbort() {
+        var why = "";
+        for (var entry : recorder.entries(run)) {
+            if (entry.event() instanceof RunEvent.Failed failed) {
+                why = failed.why();
+            } else if (entry.event().equals(HaltHandler.TAKEN_BACK)) {
+                return " I aborted the run myself: " + Sentences.ended(why);
+            }
+        }
+        return "";
+    }
+
+    private ClusterState observeWithData() throws InterruptedException {
+        return new Observer(clock)
+                .observe(cluster, new Purpose.Decision(permit.plan().focus()), Set.of(Detail.ALL_STORED_DATA));
+    }
+
+    /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a
+    /// majority that lacks data which another host has.
+    private boolean finishAbort(Progress progress) throws InterruptedException {
+        var seen = observeWithData();
+        var stopped = steps.findLeftStopped(progress, seen);
+        var dependents = steps.restoreDependents(
+                progress,
+                () -> progress.phase() != Progress.Phase.GIVEN_UP
+                        && approvers
+                                .findObjection(progress, cluster.inventory().rooms())
+                                .isEmpty());
+        return closeRun(
+                isVoid(progress) ? RunState.VOID : RunState.FAILED,
+                Sentences.lines(
+                        HaltedRunText.afterAbort(progress, stopped.keySet()) + describeSelfAbort() + dependents,
+                        SetAsideText.of(permit.plan(), recorder.entries(run))
+                                + HaltedRunText.leftAfterAbort(progress)
+                                + HaltedRunText.ofData(seen, stopped)
+                                + SetAsideText.stranded(seen)));
+    }
+
+    private static boolean isIdle(Next next) {
+        return next instanceof Next.Nothing || next instanceof Next.Wait || next instanceof Next.Stop;
+    }
+
+    private boolean closeRun(RunState state, String summary) {
+        recorder.append(run, new RunEvent.Closed(state, summary));
+        return false;
+    }
+
+    private void parkForShutdown() {
+        var progress = recorder.progress(run);
+        if (progress.state() == RunState.RUNNING) {
+            recorder.append(run, new RunEvent.Parked(HaltedRunText.of(progress)));
+        }
+    }
+}

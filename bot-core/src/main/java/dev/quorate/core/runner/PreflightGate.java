@@ -1,0 +1,52 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Tries the needs of a running plan's remaining steps again: before its first change, since the approval may have
+/// taken minutes, and before its first step that cannot be undone.
+final class PreflightGate {
+    /// A preflight check that is younger than this stands for the point of no return, too.
+    private static final Duration FRESH = Duration.ofSeconds(3);
+
+    private final Plan plan;
+    private final Trials preflight;
+    private final Clock clock;
+    private Optional<PassedCheck> passed = Optional.empty();
+
+    private record PassedCheck(int step, Duration at) {}
+
+    PreflightGate(Plan plan, Trials preflight, Clock clock) {
+        this.plan = plan;
+        this.preflight = preflight;
+        this.clock = clock;
+    }
+
+    /// Whether a preflight check must come before this step.
+    boolean isDue(Progress progress, Mark mark) {
+        return !mark.isBack()
+                && !plan.bringsBack(mark.step())
+                && (progress.changesFirst(mark) || isFirstIrreversible(mark.step()))
+                && passed.filter(last -> last.step() == mark.step()
+                                || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)
+                        .isEmpty();
+    }
+
+    Readiness checkFrom(Mark mark, ClusterState seen) throws InterruptedException {
+        var readiness = preflight.of(plan, mark.step(), seen);
+        passed = readiness.isReady() ? Optional.of(new PassedCheck(mark.step(), clock.elapsed())) : Optional.empty();
+        return readiness;
+    }
+
+    private boolean isFirstIrreversible(int number) {
+        return plan.step(number).pointOfNoReturn()
+                && plan.steps().stream().limit(number - 1L).noneMatch(step -> step.pointOfNoReturn());
+    }
+}

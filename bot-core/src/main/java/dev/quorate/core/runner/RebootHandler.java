@@ -1,0 +1,247 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.notice.StartText;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.recording.RunRecorder;
+import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.Reboot;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/// Redoes the steps whose effect a reboot has undone, as `Reboot` names them: observe, check, record, act, verify.
+/// The new boot id is accepted last. Until then every observation finds the reboot again, so a crash in between loses
+/// nothing.
+final class RebootHandler {
+    /// How often to begin anew during one step after a failure.
+    private static final int TRIES = 3;
+    /// How often to begin during one step at all.
+    private static final int MOST_BOOTS = 6;
+    private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
+
+    /// What came of the attempt.
+    sealed interface Result {}
+
+    /// Something was done or has to be waited for: the run loop observes again.
+    record Continue() implements Result {}
+
+    /// A person has to decide. `why` is whole sentences.
+    record Stuck(String why) implements Result {}
+
+    private final Plan plan;
+    private final RunId run;
+    private final RunRecorder recorder;
+    private final RunObserver observer;
+    private final ActionExecutor executor;
+    private final Clock clock;
+    private int tries;
+
+    RebootHandler(
+            Plan plan, RunId run, RunRecorder recorder, RunObserver observer, ActionExecutor executor, Clock clock) {
+        this.plan = plan;
+        this.run = run;
+        this.recorder = recorder;
+        this.observer = observer;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    static boolean hasReboot(Progress progress, ClusterState seen) {
+        return !progress.mark().isBack() && !Reboot.in(progress, seen).isEmpty();
+    }
+
+    /// The run has moved on.
+    void resetTries() {
+        tries = 0;
+    }
+
+    Result redoLostSteps(Progress progress, AbsenceWait absenceWait) throws InterruptedException {
+        var reboots = Reboot.in(progress, observer.observeAllWaiting());
+        if (reboots.isEmpty()) {
+            return new Continue();
+        }
+        for (var reboot : reboots) {
+            var obstacle = reboot.obstacle();
+            if (obstacle.isPresent()) {
+                clock.pause(AbsenceWait.PAUSE);
+                return absenceWait.shouldWaitForBoot()
+                        ? new Continue()
+                        : new Stuck(reboot.host() + " rebooted, and " + obstacle.get() + ".");
+            }
+        }
+        if (++tries > MOST_BOOTS) {
+            return new Stuck(joinHosts(reboots) + " keeps rebooting.");
+        }
+        absenceWait.restartAfterBoot();
+        for (var repeat : Reboot.repeats(reboots)) {
+            if (recorder.progress(run).stopAsked() && progress.phase() == Progress.Phase.UNTOUCHED) {
+                return new Continue();
+            }
+            var failure = repeatStep(progress, repeat);
+            if (failure.isPresent()) {
+                return tries < TRIES
+                        ? new Continue()
+                        : new Stuck(joinHosts(reboots) + " rebooted, and step " + repeat.step() + " cannot run again: "
+                                + failure.get() + ".");
+            }
+        }
+        reboots.forEach(
+                reboot -> recorder.append(run, new RunEvent.Rebooted(progress.mark(), reboot.host(), reboot.bootId())));
+        return new Continue();
+    }
+
+    /// After `resume` or `retry`, starts etcd again where the run had started it, unless the cluster, its members or a
+    /// machine are others by now. If that fails, the next step finds the member down, as it would have anyway.
+    void startStopped(Progress progress, BooleanSupplier heldBack) throws InterruptedException {
+        if (progress.started().isEmpty()) {
+            return;
+        }
+        var seen = observer.observeAllWaiting();
+        if (!Drift.blockingUndo(plan, progress.begun(), progress.baseline(), seen.fingerprint())
+                .isEmpty()) {
+            return;
+        }
+        var rebooted = Reboot.in(progress, seen).stream()
+                .filter(_ -> !progress.mark().isBack())
+                .map(Reboot::host)
+                .toList();
+        for (var host : progress.started().keySet()) {
+            if (!rebooted.contains(host)
+                    && seen.unit(host).filter(HostView.UnitFacts::stopped).isPresent()) {
+                var start = new Reboot(progress, host, observer.withAllData(observer.observeAllWaiting())).startAgain();
+                if (start.isPresent() && !heldBack.getAsBoolean()) {
+                    repeatStep(progress, start.get())
+                            .ifPresent(why -> recorder.append(run, new RunEvent.Advanced(progress.mark(), why)));
+                }
+            }
+        }
+    }
+
+    /// An election, as after a reboot, may hand the lead back to the member that the last step took it from. Moves it
+    /// again, and returns whether that worked.
+    boolean moveLeaderAgain(Progress progress, ClusterState seen) throws InterruptedException {
+        var number = progress.mark().step() - 1;
+        if (progress.mark().isBack() || number < 1 || !(seen.health() instanceof ClusterHealth.Clear health)) {
+            return false;
+        }
+        var step = plan.step(number);
+        return step.effects().quorum() instanceof Change.MoveLeader(var from, _)
+                && health.leader().equals(from)
+                && new StepAttempt(plan, Mark.forward(number))
+                        .findObjection(seen)
+                        .isEmpty()
+                && ++tries <= MOST_BOOTS
+                && repeatStep(progress, new Reboot.Repeat(number, step.before(), step.action(), step.after()))
+                        .isEmpty();
+    }
+
+    private static String joinHosts(List<Reboot> reboots) {
+        return reboots.stream().map(reboot -> reboot.host().value()).collect(Collectors.joining(", "));
+    }
+
+    /// Returns why the step does not hold, if it does not.
+    private Optional<String> repeatStep(Progress progress, Reboot.Repeat repeat) throws InterruptedException {
+        var step = plan.step(repeat.step());
+        observer.moveTo(step);
+        var seen = observer.observeAllWaiting();
+        var outcome = repeat.after().on(seen);
+        if (outcome instanceof Verdict.Holds || !step.changes()) {
+            return failureReason(outcome);
+        }
+        if (repeat.action().as(Action.SetAside.class).isPresent()
+                && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
+            return Optional.empty();
+        }
+        var unmet = failureReason(Reboot.before(progress, repeat.before(), seen));
+        var objection = unmet.isPresent() ? unmet : findObjection(progress, repeat, seen);
+        if (objection.isPresent()) {
+            return objection;
+        }
+        recorder.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
+        var actions = List.of(repeat.action());
+        observer.beforeActions(actions);
+        var result = executor.execute(
+                progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
+        return switch (result) {
+            case ActionExecutor.Sent(var acted) -> awaitVerified(repeat, acted);
+            case ActionExecutor.Blocked blocked -> Optional.of(StartText.halted(blocked.host(), blocked.verdict()));
+        };
+    }
+
+    private Optional<String> awaitVerified(Reboot.Repeat repeat, HostPort.Acted acted) throws InterruptedException {
+        acted.view().ifPresent(observer::rememberHostView);
+        var wait = new PollTimer(clock, VERIFY_TIMEOUT);
+        var missing = failureReason(repeat.after().on(observer.observeAgain()));
+        while (missing.isPresent() && acted.outcome() instanceof Outcome.Done && wait.hasTimeLeft()) {
+            wait.pause();
+            missing = failureReason(repeat.after().on(observer.observeAllWaiting()));
+        }
+        return acted.outcome() instanceof Outcome.Refused(var why) ? missing.map(_ -> why) : missing;
+    }
+
+    /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd
+    /// that started by itself in the emptied directory may have founded a cluster and served clients.
+    private Optional<String> findObjection(Progress progress, Reboot.Repeat repeat, ClusterState seen)
+            throws InterruptedException {
+        if (repeat.action().effects().quorum() instanceof Change.Guarded || stopsListedMember(progress, repeat, seen)) {
+            return new StepAttempt(plan, Mark.forward(repeat.step())).findObjection(seen);
+        }
+        var aside = repeat.action().as(Action.SetAside.class);
+        if (aside.isEmpty()) {
+            return Optional.empty();
+        }
+        var host = aside.get().host();
+        var directory = aside.get().dataDirectory();
+        var suffix = aside.get().suffix();
+        var focus = plan.focusOf(plan.step(repeat.step())).orElseThrow();
+        return observer.withHostData(seen)
+                .data(host)
+                .filter(RebootHandler::mayHoldKeys)
+                .map(_ -> "etcd started there by itself, and " + directory + "/member may hold writes that exist"
+                        + " nowhere else. To go on without them, type on " + host + " `" + focus.moveAside(suffix)
+                        + "`, which deletes nothing");
+    }
+
+    /// The boot has started a member that the run still knows as one, and its vote may be needed by now.
+    private static boolean stopsListedMember(Progress progress, Reboot.Repeat repeat, ClusterState seen) {
+        var effects = repeat.action().effects();
+        return effects.stops()
+                && effects.host()
+                        .flatMap(seen::unit)
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent()
+                && effects.host()
+                        .flatMap(seen::facts)
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .flatMap(log -> progress.baseline().member(log.member().hex()))
+                        .isPresent();
+    }
+
+    private static boolean mayHoldKeys(HostView.DataDirectory data) {
+        return data.wal().isPresent()
+                && data.database()
+                        .map(stored -> stored.revision() > 1)
+                        .or(() -> data.end().map(end -> end.term() > 1))
+                        .orElse(true);
+    }
+
+    private static Optional<String> failureReason(Verdict verdict) {
+        return verdict instanceof Verdict.Not(var why, _) ? Optional.of(why) : Optional.empty();
+    }
+}

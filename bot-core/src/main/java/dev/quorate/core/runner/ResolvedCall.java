@@ -1,0 +1,70 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.port.EtcdCall;
+import java.util.Optional;
+
+/// Turns an action of a plan into a call to etcd. It looks up ids by peer URL and chooses the endpoint. Pure.
+record ResolvedCall(EtcdCall call, Url via) {
+    /// Empty when the member that the action is about is not in the list.
+    static Optional<ResolvedCall> resolve(Action.OnCluster action, ClusterState seen, ClusterHealth.Clear health) {
+        return toCall(action, health)
+                .flatMap(call -> chooseEndpoint(action, seen, health).map(url -> new ResolvedCall(call, url)));
+    }
+
+    /// Returns the change that the guards must check. Undoing an add is an ordinary removal, and fencing a healthy
+    /// voter stops it. That can happen on the way back: if somebody left the member in the list, undoing the
+    /// previous step would mask its unit.
+    static Change guardedChange(Action action, ClusterHealth.Clear health) {
+        return switch (action) {
+            case Action.RemoveAdded(var url) ->
+                findMemberId(url, health).<Change>map(Change.RemoveMember::new).orElse(new Change.None());
+            case Action.Fence(var host, _) ->
+                health.voters().stream()
+                        .filter(health::healthy)
+                        .filter(voter -> voter.peerUrls().stream()
+                                .anyMatch(url -> url.address().equals(host)))
+                        .findFirst()
+                        .<Change>map(voter -> new Change.Stop(voter.id()))
+                        .orElse(new Change.None());
+            case Action.Look _, Action.OnCluster _, Action.OnHost _ -> action.change();
+        };
+    }
+
+    private static Optional<EtcdCall> toCall(Action.OnCluster action, ClusterHealth.Clear health) {
+        return switch (action) {
+            case Action.SaveSnapshot(_, var file) -> Optional.of(new EtcdCall.Save(file));
+            case Action.MoveLeader(_, var to) -> Optional.of(new EtcdCall.MoveLeader(to));
+            case Action.RemoveMember(var id) -> Optional.of(new EtcdCall.Remove(id));
+            case Action.AddLearner(var url) -> Optional.of(new EtcdCall.Add(url, true));
+            case Action.AddVoter(var url) -> Optional.of(new EtcdCall.Add(url, false));
+            case Action.UpdatePeerUrl(var id, var url) -> Optional.of(new EtcdCall.Update(id, url));
+            case Action.DisarmAlarms _ -> Optional.of(new EtcdCall.DisarmAlarms());
+            case Action.DisarmNoSpace _ -> Optional.of(new EtcdCall.DisarmNoSpace());
+            case Action.Compact(_, var revision) -> Optional.of(new EtcdCall.Compact(revision));
+            case Action.Defragment _ -> Optional.of(new EtcdCall.Defragment());
+            case Action.DisarmCorrupt _ -> Optional.of(new EtcdCall.DisarmCorrupt());
+            case Action.Promote(var url) -> findMemberId(url, health).map(EtcdCall.Promote::new);
+            case Action.RemoveAdded(var url) -> findMemberId(url, health).map(EtcdCall.Remove::new);
+        };
+    }
+
+    private static Optional<Url> chooseEndpoint(
+            Action.OnCluster action, ClusterState seen, ClusterHealth.Clear health) {
+        return switch (action.effects().via()) {
+            case Effects.Via.Endpoint(var url) -> Optional.of(url);
+            case Effects.Via.Leader _ -> seen.answeringAs(health.leader()).map(view -> view.endpoint());
+            case Effects.Via.Host _, Effects.Via.Nowhere _ -> Optional.empty();
+        };
+    }
+
+    private static Optional<MemberId> findMemberId(Url url, ClusterHealth.Clear health) {
+        return health.withPeerUrl(url).map(member -> member.id());
+    }
+}

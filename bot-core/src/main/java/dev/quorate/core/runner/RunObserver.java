@@ -1,0 +1,270 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.AbsentHosts;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.run.Mark;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Manages the observations while a plan runs: when to take a new one, which hosts to read, and when to reuse the
+/// latest. Each observation queries all endpoints. A host is read again after an action there, or when its view is
+/// stale. An observation's age comes from the monotonic clock, not from its timestamp.
+///
+/// The hosts that a recovery does without are polled in the background. Only `observeAllWaiting` waits for them. Once
+/// one has answered, the next step begins by reading all hosts.
+final class RunObserver implements AutoCloseable {
+    /// How old an observation may be to act on it.
+    private static final Duration FRESH = Duration.ofMillis(500);
+
+    /// Before a point of no return, every host must have been read within this time.
+    private static final Duration ALL_SEEN = Duration.ofSeconds(3);
+
+    /// How often a long wait reads every host.
+    private static final Duration ROUND = Duration.ofSeconds(5);
+
+    private final Plan plan;
+    private final AbsentHosts absent;
+    private final Observer observer;
+    private final EtcdPort etcd;
+    private final Clock clock;
+    /// The host of the step under way, or of the last one that had one.
+    private Optional<HostFocus> focus;
+
+    private Optional<ClusterState> latest = Optional.empty();
+    /// When the latest observation began, and when each host was last read.
+    private Duration began = Duration.ZERO;
+
+    private final Map<Address, Duration> hostsRead = new HashMap<>();
+    /// Whether the latest observation is unusable: we have acted since, or it did not show what was needed.
+    private boolean outdated;
+    /// Whether we acted on the host and have not read it since.
+    private boolean hostTouched;
+    /// The host's state right after our action, as seen in the same SSH session.
+    private Optional<ViewAfterAction> seenAfter = Optional.empty();
+    /// Whether the action started or stopped no process, so that the endpoints have nothing new to report.
+    private boolean quiet;
+
+    private record ViewAfterAction(HostView view, Duration at) {}
+
+    /// The step that the observations are for.
+    private Optional<Step> step = Optional.empty();
+
+    RunObserver(Plan plan, Watched cluster, Clock clock) {
+        this.plan = plan;
+        this.absent = new AbsentHosts(cluster, clock);
+        this.observer = new Observer(clock);
+        this.etcd = cluster.etcd();
+        this.clock = clock;
+        this.focus = plan.focus().stream().findFirst();
+    }
+
+    void moveTo(Step next) {
+        step = Optional.of(next);
+        focus = plan.focusOf(next).or(() -> focus);
+    }
+
+    /// Takes the observation before a step. It reads every host before the first step, and before a point of no
+    /// return unless it did so seconds ago. Otherwise it reuses the observation that verified the previous step, if
+    /// that is fresh and covers this step's host. Since then the bot has written only to the audit record, or files
+    /// that the host's view already shows.
+    ClusterState observeBefore(Mark mark) throws InterruptedException {
+        if (latest.isEmpty()
+                || absent.hasAnyReturned()
+                || (absent.isPolling() && decidesWhichDataServes(mark, latest.get()))) {
+            return observeAllWaiting();
+        }
+        if (!mark.isBack() && needsAllHosts(plan.step(mark.step()), latest.get())) {
+            return withStepDetails(observeAll());
+        }
+        return isLatestFresh() && !outdated && isFocusFresh() ? withStepDetails(latest.get()) : observeAgain();
+    }
+
+    /// Queries all endpoints, unless they were just queried and only files were written since. Reads the step's
+    /// host, unless it was just read and we did nothing there since. The other hosts keep their views from the last
+    /// full observation.
+    ClusterState observeAgain() throws InterruptedException {
+        return withStepDetails(
+                latest.isPresent() && focus.isPresent() ? observeAgain(focus.get(), latest.get()) : observeAll());
+    }
+
+    /// Queries all endpoints and reads all hosts, and waits for the lost ones too.
+    ClusterState observeAllWaiting() throws InterruptedException {
+        absent.stopPolling();
+        return withStepDetails(observeAll());
+    }
+
+    /// Like `observeAgain`, during a wait that has lasted since `since`. What it waits for may depend on another
+    /// host, so a long wait reads all of them from time to time.
+    ClusterState observeDuringWait(Duration since) throws InterruptedException {
+        return isWithin(ROUND, since) || hostsRead.values().stream().allMatch(at -> isWithin(ROUND, at))
+                ? observeAgain()
+                : withStepDetails(observeAll());
+    }
+
+    private ClusterState withStepDetails(ClusterState seen) throws InterruptedException {
+        return step.isPresent()
+                ? observer.observe(absent, new Purpose.StepChecks(seen, step.get(), focus, etcd))
+                : seen;
+    }
+
+    /// Adds the data of all members that do not serve.
+    ClusterState withAllData(ClusterState seen) throws InterruptedException {
+        return observer.observe(absent, new Purpose.StartCheck(seen));
+    }
+
+    ClusterState withSetAsideCopy(Address host, String path, ClusterState seen) throws InterruptedException {
+        return observer.observe(absent, new Purpose.SetAsideData(seen, host, path));
+    }
+
+    /// Adds to the observation the data on this step's host, which is read while nothing runs there.
+    ClusterState withHostData(ClusterState seen) throws InterruptedException {
+        return focus.isPresent()
+                ? observer.observe(
+                        absent, new Purpose.HostData(seen, focus.get().address()))
+                : seen;
+    }
+
+    /// A poll may notice a host's return a few seconds late, which is too late for these steps.
+    private boolean decidesWhichDataServes(Mark mark, ClusterState seen) {
+        var attempt = new StepAttempt(plan, mark);
+        var starts = !attempt.hasNothingToUndo()
+                && attempt.actions().stream()
+                        .anyMatch(action -> action.effects().mayStartEtcd());
+        return (starts && (mark.isBack() || !(seen.health() instanceof ClusterHealth.Clear)))
+                || (attempt.step().pointOfNoReturn() && attempt.step().risk() == Risk.DISASTER);
+    }
+
+    /// Returns the hosts that were out of reach when a recovery or a restore was planned.
+    private List<Address> lostHosts() {
+        var facts = plan.fingerprint().facts();
+        var isRecovery = plan.risk() == Risk.DISASTER || Fingerprint.NO_QUORUM.equals(facts.get("cluster"));
+        return plan.fingerprint().hosts().stream()
+                .filter(host -> isRecovery && Fingerprint.NOT_REACHED.equals(facts.get("machine/" + host)))
+                .toList();
+    }
+
+    /// In a disaster, a member that no endpoint shows may come back at any moment.
+    private boolean needsAllHosts(Step step, ClusterState seen) {
+        return step.pointOfNoReturn() && (step.risk() == Risk.DISASTER || !areAllHostsFresh(seen));
+    }
+
+    /// Checks that this step's host was read recently. If the previous step was on another host, its view may date
+    /// from the start of the run.
+    private boolean isFocusFresh() {
+        return focus.filter(host -> !isWithin(FRESH, hostsRead.get(host.address())))
+                .isEmpty();
+    }
+
+    private boolean areAllHostsFresh(ClusterState seen) {
+        return seen.hosts().stream().allMatch(host -> isWithin(ALL_SEEN, hostsRead.get(host.address())));
+    }
+
+    /// How long ago the last observation began, whatever the wall clock says.
+    Duration age() {
+        return clock.elapsed().minus(began);
+    }
+
+    /// Marks the observation as outdated, because it did not yet show what a step waits for.
+    void invalidate() {
+        outdated = true;
+    }
+
+    /// Notes that we are about to execute these actions.
+    void beforeActions(List<Action> actions) {
+        outdated = true;
+        hostTouched = hostTouched
+                || actions.stream().anyMatch(action -> action.effects().host().isPresent());
+        quiet = actions.stream().allMatch(action -> action.effects().touchesOnlyFiles());
+        seenAfter = Optional.empty();
+    }
+
+    /// Stores the view from the SSH session that executed the action.
+    void rememberHostView(HostView view) {
+        seenAfter = Optional.of(new ViewAfterAction(view, clock.elapsed()));
+    }
+
+    /// Called while the step is not verified. A host action is checked on the host, but a start at the member's
+    /// endpoint.
+    void invalidateHost(Action action) {
+        hostTouched = hostTouched
+                || (action.effects().host().isPresent()
+                        && action.effects().starts().isEmpty());
+    }
+
+    private ClusterState observeAgain(HostFocus host, ClusterState known) throws InterruptedException {
+        if (seenAfter.filter(after -> isFresh(after, host)).isPresent()) {
+            return observeAfterAction(seenAfter.get(), known);
+        }
+        var readsHost = hostTouched || !isWithin(FRESH, hostsRead.get(host.address()));
+        began = clock.elapsed();
+        var hosts = Stream.concat(Stream.of(host), plan.focus().stream()).toList();
+        var seen = observer.observe(
+                absent, new Purpose.Refresh(known, hosts, readsHost ? Set.of(host.address()) : Set.of()));
+        if (readsHost) {
+            hostsRead.put(host.address(), clock.elapsed());
+        }
+        return remember(seen, readsHost);
+    }
+
+    private ClusterState observeAfterAction(ViewAfterAction after, ClusterState known) throws InterruptedException {
+        hostsRead.put(after.view().address(), after.at());
+        if (quiet && isLatestFresh()) {
+            return remember(known.with(after.view()), true);
+        }
+        began = after.at();
+        return remember(observer.observe(absent, new Purpose.AfterAction(known, plan.focus(), after.view())), true);
+    }
+
+    ClusterState observeAll() throws InterruptedException {
+        began = clock.elapsed();
+        var seen = observer.observe(absent, new Purpose.Decision(plan.focus()));
+        absent.startPolling(lostHosts(), seen);
+        seen.hosts().forEach(host -> hostsRead.put(host.address(), clock.elapsed()));
+        return remember(seen, true);
+    }
+
+    private boolean isLatestFresh() {
+        return isWithin(FRESH, began);
+    }
+
+    private boolean isFresh(ViewAfterAction after, HostFocus host) {
+        return after.view().address().equals(host.address()) && isWithin(FRESH, after.at());
+    }
+
+    private boolean isWithin(Duration age, @Nullable Duration at) {
+        return at != null && clock.elapsed().compareTo(at.plus(age)) < 0;
+    }
+
+    private ClusterState remember(ClusterState seen, boolean hostsRead) {
+        latest = Optional.of(seen);
+        outdated = false;
+        hostTouched = hostTouched && !hostsRead;
+        seenAfter = Optional.empty();
+        return seen;
+    }
+
+    @Override
+    public void close() {
+        absent.stopPolling();
+    }
+}

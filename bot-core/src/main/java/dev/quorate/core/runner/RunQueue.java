@@ -1,0 +1,176 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.PlannedEffects;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One cluster's run queue: at most one run executes at a time. A run that waits for a person still holds it.
+public final class RunQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
+
+    /// The minimum time between automatic restarts of a run, so that a store that keeps failing does not flood rooms.
+    private static final Duration AGAIN = Duration.ofMinutes(1);
+
+    private final MemberListCache seen;
+    private final Watched cluster;
+    private final RunContext context;
+    private final Clock clock;
+    private volatile Optional<Thread> runnerThread = Optional.empty();
+    /// When a run was last started, or a start was attempted.
+    private Duration begun;
+
+    public RunQueue(Watched cluster, RunContext context) {
+        seen = new MemberListCache(cluster.etcd());
+        this.cluster = new Watched(cluster.names(), seen, cluster.hosts());
+        this.context = context;
+        this.clock = context.clock();
+        this.begun = clock.elapsed();
+    }
+
+    public ClusterName name() {
+        return cluster.inventory().name();
+    }
+
+    public Inventory inventory() {
+        return cluster.inventory();
+    }
+
+    public Watched cluster() {
+        return cluster;
+    }
+
+    /// Returns the members from the latest observation, whatever it was taken for; empty before the first.
+    public List<Member> lastMembers() {
+        return seen.members();
+    }
+
+    /// The first room of the cluster in this chat.
+    public Optional<String> roomIn(String chat) {
+        return cluster.inventory().rooms().stream()
+                .filter(room -> new Place(room, "").chat().equals(chat))
+                .findFirst();
+    }
+
+    /// Returns where else a run that is asked for here can be shown: the first room of each other chat. Never in this
+    /// chat again, because its users find the run where it was asked for.
+    public List<Place> mirrorPlaces(Place asked) {
+        return cluster.inventory().rooms().stream()
+                .map(room -> new Place(room, "").chat())
+                .filter(chat -> !chat.equals(asked.chat()))
+                .distinct()
+                .flatMap(chat -> roomIn(chat).stream())
+                .map(room -> new Place(room, ""))
+                .toList();
+    }
+
+    /// The run that holds the run queue, from its permit to its end.
+    public Optional<Progress> activeRun() {
+        return context.recorder().openRuns(name()).stream()
+                .filter(progress -> progress.state().underWay())
+                .findFirst();
+    }
+
+    public PlannedEffects plannedEffects() {
+        var isAlive = runnerThread.filter(Thread::isAlive).isPresent();
+        return activeRun()
+                .map(run -> PlannedEffects.of(run, isAlive && run.state() == RunState.RUNNING))
+                .orElse(PlannedEffects.NONE);
+    }
+
+    /// Returns why no run can start here now: another is under way, or disk space for its audit record is short. A
+    /// run that is under way still continues to its end, or stalls at the first event that does not fit on the
+    /// disk.
+    public Optional<Refusal> whyCannotStart() {
+        return whyBusy()
+                .or(() -> findDiskShortage()
+                        .map(why -> new Refusal(
+                                "I did not start anything in " + name() + ".",
+                                why + ".",
+                                "Free space there, then ask again. `preview` and questions still work.")));
+    }
+
+    /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.
+    public Optional<String> findDiskShortage() {
+        try {
+            var room = context.store().disk().room();
+            return room.isShort()
+                    ? Optional.of("Only " + room.text() + ", and a new run needs " + room.needed()
+                            + " for its record and its snapshots")
+                    : Optional.empty();
+        } catch (Journal.JournalException e) {
+            LOG.error("the disk was not asked", e);
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Why the cluster is not free now.
+    public Optional<Refusal> whyBusy() {
+        return activeRun()
+                .map(progress -> new Refusal(
+                        "I did not start anything in " + name() + ".",
+                        "Run " + progress.run() + " (plan "
+                                + progress.digest() + ", "
+                                + progress.state().word()
+                                + ") holds the cluster. I allow one run at a time.",
+                        "Wait for it, or end it with `stop` and then `abort`. Ask `status` to see how far it is."));
+    }
+
+    /// Records why the run continues, and executes it if that is enough. Returns its progress at that point.
+    public synchronized Progress execute(Permit permit, RunId run, RunEvent why) {
+        begun = clock.elapsed();
+        var now = context.recorder().append(run, why);
+        if (now.state() == RunState.RUNNING) {
+            execute(permit, run);
+        }
+        return now;
+    }
+
+    /// Runs the plan in a thread of its own.
+    public synchronized void execute(Permit permit, RunId run) {
+        var runner = new PlanRunner(permit, run, cluster, context);
+        var planned = permit.plan().fingerprint();
+        runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
+            cluster.names().hold(planned);
+            try {
+                runner.execute();
+            } finally {
+                cluster.names().release();
+            }
+        }));
+    }
+
+    /// Returns the run that is recorded as running but that no thread executes, because a write to its audit record
+    /// failed.
+    public synchronized Optional<Progress> findAbandonedRun() {
+        return context.goingDown().getAsBoolean()
+                        || runnerThread.filter(Thread::isAlive).isPresent()
+                        || clock.elapsed().compareTo(begun.plus(AGAIN)) < 0
+                ? Optional.empty()
+                : activeRun().filter(run -> run.state() == RunState.RUNNING);
+    }
+
+    /// Waits until no run is executing. Returns false on timeout.
+    public boolean awaitIdle(Duration within) throws InterruptedException {
+        Optional<Thread> thread;
+        synchronized (this) {
+            thread = runnerThread;
+        }
+        return thread.isEmpty() || thread.get().join(within);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.start.StartGate;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PlannedStarts;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// Asks the gate about an action that may start etcd, on an observation that is taken for this purpose.
+///
+/// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
+record StartGuard(
+        Plan plan, RunObserver observer, UnaryOperator<ClusterState> withPast, Clock clock, BooleanSupplier heldBack)
+        implements ActionExecutor.Gate {
+    /// How long a missing fact may take to appear.
+    private static final Duration FACT_TIMEOUT = Duration.ofSeconds(10);
+
+    @Override
+    public Optional<StartVerdict> findObjection(Mark mark, Action action, Optional<ClusterState> current)
+            throws InterruptedException {
+        var start = toStartRequest(mark, action);
+        // A new member has no data to read, so the step's own observation is enough to let it through.
+        if (start.kind() == StartRequest.Kind.NEW_MEMBER
+                && current.filter(seen -> StartGate.judge(start, seen) instanceof StartVerdict.Safe)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        var wait = new PollTimer(clock, FACT_TIMEOUT);
+        var objection = askGate(mark, action, start);
+        // The readings of one observation are not of one moment, so a single objection may come from a quorum that
+        // just formed.
+        for (var tries = 1;
+                objection.isPresent()
+                        && (tries == 1 || (objection.get() instanceof StartVerdict.Unknown && wait.hasTimeLeft()))
+                        && !heldBack.getAsBoolean();
+                tries++) {
+            wait.pause();
+            objection = askGate(mark, action, start);
+        }
+        observer.beforeActions(List.of(action));
+        return objection;
+    }
+
+    /// The undo of a restore has to see whether the unit is enabled, which a mask hides.
+    @Override
+    public boolean needsMask(Action.Starts start) {
+        return plan.hasDependentsOn(start.host()) && !plan.makesItAnew();
+    }
+
+    private Optional<StartVerdict> askGate(Mark mark, Action action, StartRequest start) throws InterruptedException {
+        var seen = observer.observeAll();
+        if (seen.unit(start.host())
+                .filter(unit -> !action.effects().startsEtcdOf(unit))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        var read = withPast.apply(observer.withAllData(seen));
+        var copy = start.backup();
+        var verdict = StartGate.judge(
+                start, copy.isPresent() ? observer.withSetAsideCopy(start.host(), copy.get(), read) : read);
+        return switch (verdict) {
+            case StartVerdict.Safe _ -> Optional.empty();
+            case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());
+            case StartVerdict.Unsafe _, StartVerdict.Unknown _ -> Optional.of(verdict);
+        };
+    }
+
+    private StartRequest toStartRequest(Mark mark, Action action) {
+        var starts = new PlannedStarts(plan);
+        return mark.isBack() ? starts.undoing(mark.step(), action) : starts.now(mark.step(), action);
+    }
+
+    /// Returns the hosts on which the undone steps should have started etcd again and it is stopped, each with the
+    /// gate's present verdict on `start member`. `seen` must hold the stored data.
+    Map<Address, StartVerdict> findLeftStopped(Progress progress, ClusterState seen) {
+        var known = withPast.apply(seen);
+        var stopped = new TreeMap<Address, StartVerdict>();
+        IntStream.rangeClosed(Math.max(0, progress.mark().step()) + 1, progress.begun())
+                .filter(number -> !progress.left().contains(number))
+                .mapToObj(number -> plan.step(number).undo())
+                .flatMap(undo -> undo.restarts().stream())
+                .filter(host -> known.unit(host).filter(UnitFacts::stopped).isPresent())
+                .forEach(host -> stopped.put(host, StartGate.judge(StartRequest.toRejoin(host, known), known)));
+        return stopped;
+    }
+}

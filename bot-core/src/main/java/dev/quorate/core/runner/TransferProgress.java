@@ -1,0 +1,65 @@
+package dev.quorate.core.runner;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.notice.TransferText;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Decides when and how to report the progress of a transfer. A short one is not reported. A longer one is reported
+/// often enough to show that it moves, and seldom enough to keep the audit record small.
+public final class TransferProgress {
+    private static final Duration FIRST = Duration.ofSeconds(5);
+    private static final Duration OFTEN = Duration.ofSeconds(10);
+    private static final Duration SELDOM = Duration.ofSeconds(30);
+    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final long NANOS_A_SECOND = 1_000_000_000L;
+
+    private final Clock clock;
+    private final Duration begun;
+    private long bytes;
+    private Duration moved;
+    private long told;
+    private Duration toldAt;
+    private Duration next;
+
+    TransferProgress(Clock clock) {
+        this.clock = clock;
+        begun = clock.elapsed();
+        moved = begun;
+        toldAt = begun;
+        next = begun.plus(FIRST);
+    }
+
+    /// The size of the largest database among the members that answer.
+    public static long databaseBytes(ClusterState seen) {
+        return seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElse(0);
+    }
+
+    /// Returns the report that is due now, if any. `total` is 0 if the size is unknown.
+    Optional<String> reportIfDue(long arrived, long total) {
+        var now = clock.elapsed();
+        if (arrived != bytes) {
+            bytes = arrived;
+            moved = now;
+        }
+        if (now.compareTo(next) < 0 || bytes == 0) {
+            return Optional.empty();
+        }
+        var words = describe(total);
+        told = bytes;
+        toldAt = now;
+        next = now.plus(now.minus(begun).compareTo(LONG) < 0 ? OFTEN : SELDOM);
+        return Optional.of(words);
+    }
+
+    String describe(long total) {
+        var now = clock.elapsed();
+        var nanos = Math.max(1, now.minus(toldAt).toNanos());
+        var rate = (long) ((double) Math.max(0, bytes - told) * NANOS_A_SECOND / nanos);
+        return new TransferText(bytes, total, rate, now.minus(moved)).words();
+    }
+}

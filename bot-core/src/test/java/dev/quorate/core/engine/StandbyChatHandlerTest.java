@@ -1,0 +1,55 @@
+package dev.quorate.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.intake.RateLimit;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Place;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class StandbyChatHandlerTest {
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final MemoryJournal journal = new MemoryJournal();
+    private final StandbyChatHandler handler =
+            new StandbyChatHandler(journal.store().inbox(), new Roster(Map.of()), clock);
+
+    @Test
+    void what_a_chat_delivers_is_kept_once_for_the_bot_that_leads() {
+        handler.handle(said("U1", 1));
+        handler.handle(said("U1", 1));
+        assertThat(kept()).containsExactly(said("U1", 1));
+    }
+
+    @Test
+    void who_says_a_hundred_things_at_once_keeps_nobody_else_out_and_fills_no_store() {
+        for (var number = 1; number <= 100; number++) {
+            handler.handle(said("U1", number));
+        }
+        handler.handle(said("U2", 101));
+        assertThat(kept())
+                .hasSize(RateLimit.standard().atOnce() + 1)
+                .contains(said("U1", 1), said("U2", 101))
+                .doesNotContain(said("U1", 100));
+    }
+
+    private List<Incoming> kept() {
+        return journal.store().inbox().kept();
+    }
+
+    private static Incoming said(String account, int number) {
+        return new Incoming(
+                new Account("slack", account),
+                new Place("slack:C1", "t" + number),
+                "health",
+                Incoming.Manner.ADDRESSED,
+                Optional.of("Ev" + number));
+    }
+}

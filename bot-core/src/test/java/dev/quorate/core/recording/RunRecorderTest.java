@@ -1,0 +1,95 @@
+package dev.quorate.core.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Witness;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.SampleRuns;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+final class RunRecorderTest {
+    private final SettableClock clock = new SettableClock(SampleRuns.request().posted());
+    private final MemoryJournal journal = new MemoryJournal();
+    private final Notifier notifier = new Notifier(journal.store().outbox(), clock);
+    private final RunRecorder runRecorder = new RunRecorder(
+            journal, notifier, new EndpointChooser(List.of()), new CheckpointSender(Witness.NOBODY, notifier), clock);
+
+    /// The database failed over to a server that had not received the last plan.
+    @Test
+    void a_plan_that_the_store_has_lost_holds_up_no_vote_on_another() {
+        var lost = new MemoryJournal();
+        var kept = new AtomicReference<Journal>(lost);
+        var failing = new RunRecorder(
+                new Failover(kept),
+                notifier,
+                new EndpointChooser(List.of()),
+                new CheckpointSender(Witness.NOBODY, notifier),
+                clock);
+        var run = failing.propose(SampleRuns.request(), SampleRuns.PLACE, List.of())
+                .run();
+        kept.set(journal);
+        var end = new RunEvent.Closed(RunState.EXPIRED, "Nobody decided.");
+        assertThatThrownBy(() -> failing.append(run, end)).isInstanceOf(JournalException.class);
+        assertThat(failing.openRuns()).isEmpty();
+        assertThatThrownBy(() -> failing.append(run, end))
+                .isInstanceOf(JournalException.class)
+                .hasMessageContaining("has nothing of run " + run);
+    }
+
+    private record Failover(AtomicReference<Journal> now) implements Journal {
+        @Override
+        public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+            return now.get().append(run, after, at, event, outboxEntries);
+        }
+
+        @Override
+        public List<Entry> entries(RunId run) {
+            return now.get().entries(run);
+        }
+
+        @Override
+        public List<RunId> runs() {
+            return now.get().runs();
+        }
+
+        @Override
+        public List<RunId> runs(ClusterName cluster) {
+            return now.get().runs(cluster);
+        }
+
+        @Override
+        public List<RunId> openRuns() {
+            return now.get().openRuns();
+        }
+    }
+
+    /// A second click on Approve, or a `stop`, may have found the run open a moment ago.
+    @Test
+    void a_word_to_a_run_that_has_just_ended_is_not_put_on_record_and_is_no_bug() {
+        var run = runRecorder
+                .propose(SampleRuns.request(), SampleRuns.PLACE, List.of())
+                .run();
+        var word = new RunEvent.VoteRefused("dave", "unix:dave", new Refusal("a.", "b.", "c."));
+        assertThat(runRecorder.appendIfOpen(run, word)).isPresent();
+        runRecorder.append(run, new RunEvent.Closed(RunState.DONE, "The end."));
+        assertThat(runRecorder.appendIfOpen(run, word)).isEmpty();
+        assertThat(journal.entries(run))
+                .extracting(Entry::event)
+                .hasSize(3)
+                .last()
+                .isInstanceOf(RunEvent.Closed.class);
+    }
+}

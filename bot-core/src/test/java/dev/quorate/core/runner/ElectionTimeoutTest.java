@@ -1,0 +1,111 @@
+package dev.quorate.core.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.ElectionTimeout;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Mark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/// etcd gives up a request after 5 s and two election timeouts, and a cluster across continents has long ones.
+final class ElectionTimeoutTest {
+    private static final String VARIABLE = "ETCD_ELECTION_TIMEOUT";
+
+    @Test
+    void the_longest_timeout_counts_wherever_it_is_set() {
+        var scene = Scene.of(3);
+        assertThat(timeout(scene)).isEqualTo(Duration.ofSeconds(1));
+        scene = scene.host(1, host -> host.environment.put(VARIABLE, "2500"));
+        assertThat(timeout(scene)).isEqualTo(Duration.ofMillis(2500));
+        scene = scene.host(2, host -> host.arguments = List.of("/usr/bin/etcd", "--election-timeout", "3000"));
+        assertThat(timeout(scene)).isEqualTo(Duration.ofSeconds(3));
+        var settings = new TreeMap<>(Map.of("election-timeout", "5000"));
+        scene = scene.host(
+                3, host -> host.configFile = Optional.of(new HostView.ConfigFile("/etc/etcd.yaml", "", settings)));
+        assertThat(timeout(scene)).isEqualTo(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void a_shorter_one_and_what_etcd_would_not_take_shorten_and_prolong_nothing() {
+        for (var value : List.of("100", "", "5s", "-1", "99999999999999")) {
+            assertThat(timeout(Scene.of(3).host(1, host -> host.environment.put(VARIABLE, value))))
+                    .as(value)
+                    .isEqualTo(Duration.ofSeconds(1));
+        }
+        assertThat(timeout(Scene.of(3).host(1, host -> host.environment.put(VARIABLE, "99999999"))))
+                .isEqualTo(Duration.ofSeconds(50));
+    }
+
+    /// A shorter deadline would turn etcd's refusal into an unknown outcome.
+    @Test
+    void a_change_of_members_waits_for_longer_than_etcd_does() throws InterruptedException {
+        assertThat(deadline(Scene.of(3))).isEqualTo(Duration.ofSeconds(8));
+        assertThat(deadline(Scene.of(3).host(2, host -> host.environment.put(VARIABLE, "5000"))))
+                .isEqualTo(Duration.ofSeconds(16));
+    }
+
+    private static Duration timeout(Scene scene) {
+        return ElectionTimeout.on(scene.state().hosts()).time();
+    }
+
+    private static Duration deadline(Scene scene) throws InterruptedException {
+        var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
+        var etcd = new Waiting();
+        var executor = new ActionExecutor(
+                new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), (_, _, _) -> Optional.empty());
+        executor.execute(
+                Mark.forward(1),
+                List.of(new Action.RemoveMember(Scene.id(3))),
+                scene.state(),
+                List.of(),
+                Duration.ofMinutes(1),
+                SnapshotReader.Transfer.TO_THE_END);
+        return etcd.deadlines.getFirst();
+    }
+
+    /// Records the deadlines that it is called with.
+    private static final class Waiting implements ForwardingEtcd {
+        private final List<Duration> deadlines = new ArrayList<>();
+
+        @Override
+        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+            return Shared.UNKNOWN;
+        }
+
+        @Override
+        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+            deadlines.add(deadline);
+            return new Outcome.Done(List.of());
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return List.of();
+        }
+
+        @Override
+        public EtcdPort etcd() {
+            throw new UnsupportedOperationException("nothing else is asked here");
+        }
+    }
+}

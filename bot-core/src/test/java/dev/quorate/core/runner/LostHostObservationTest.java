@@ -1,0 +1,203 @@
+package dev.quorate.core.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Purpose;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Plans;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.testing.Await;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// When the looks of a run wait for a lost host, and that its return is noticed.
+final class LostHostObservationTest {
+    private static final Address LOST = new Address("10.0.1.3");
+    private static final Mark STOP = Mark.forward(1);
+    private static final Mark START = Mark.forward(2);
+    private static final Mark POINT_OF_NO_RETURN = Mark.forward(3);
+
+    private final SettableClock time = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, time);
+    private final BlockingPorts ports = new BlockingPorts();
+
+    @Test
+    void after_the_first_look_no_ordinary_one_waits_for_a_lost_host() throws Exception {
+        try (var runObserver = afterFirstLook(Risk.DISASTER)) {
+            var since = time.elapsed();
+            time.advance(Duration.ofMinutes(2));
+
+            assertThat(List.of(
+                            runObserver.observeBefore(STOP),
+                            runObserver.observeAgain(),
+                            runObserver.observeDuringWait(since),
+                            runObserver.observeAll()))
+                    .allMatch(seen ->
+                            seen.facts(LOST).isEmpty() && seen.endpoints().size() == 3);
+            assertThat(ports.waitedFor).hasValue(0);
+        }
+    }
+
+    @Test
+    void a_lost_host_that_answers_a_poll_is_seen_before_a_step_on_another_host() throws Exception {
+        try (var runObserver = afterFirstLook(Risk.DISASTER)) {
+            cluster.powerOn(3);
+            ports.answers.countDown();
+
+            Await.until("the host is seen", () -> isBack(runObserver.observeBefore(STOP)));
+        }
+    }
+
+    @Test
+    void a_start_without_quorum_does_not_rely_on_the_polls() throws Exception {
+        assertSeesReturnBefore(START);
+    }
+
+    @Test
+    void an_undo_that_starts_etcd_does_not_rely_on_the_polls() throws Exception {
+        assertSeesReturnBefore(Mark.back(STOP.step()));
+    }
+
+    @Test
+    void a_point_of_no_return_in_a_disaster_does_not_rely_on_the_polls() throws Exception {
+        assertSeesReturnBefore(POINT_OF_NO_RETURN);
+    }
+
+    @Test
+    void an_ordinary_repair_waits_for_a_host_that_is_away() throws Exception {
+        try (var runObserver = afterFirstLook(Risk.CHANGING)) {
+            cluster.powerOn(3);
+
+            assertThat(isBack(runObserver.observeAll())).isTrue();
+        }
+    }
+
+    @Test
+    void the_polls_end_with_the_run() throws Exception {
+        try (var _ = afterFirstLook(Risk.DISASTER)) {
+            Await.until("the host and its endpoint are polled", () -> ports.blocked.get() == 2);
+        }
+        Await.until("no poll is left", () -> ports.blocked.get() == 0);
+    }
+
+    private void assertSeesReturnBefore(Mark mark) throws InterruptedException {
+        try (var runObserver = afterFirstLook(Risk.DISASTER)) {
+            cluster.powerOn(3);
+
+            assertThat(isBack(runObserver.observeBefore(mark))).isTrue();
+        }
+    }
+
+    private static boolean isBack(ClusterState seen) {
+        return seen.facts(LOST).isPresent()
+                && seen.answered().stream()
+                        .anyMatch(view -> view.endpoint().address().equals(LOST));
+    }
+
+    private RunObserver afterFirstLook(Risk risk) throws InterruptedException {
+        var watched = new Watched(cluster.inventory(List.of()), ports, ports);
+        cluster.powerOff(3);
+        var plan = Plans.of(
+                Plans.ask("alice", Optional.empty()),
+                new Observer(time).observe(watched, Purpose.DECISION),
+                List.of(
+                        Plans.steps().get(1),
+                        step(risk, new Action.StartAlone(Plans.HOST, Plans.UNIT, Plans.PEER)),
+                        step(risk, new Action.Look()).sealing("clients have written")));
+        cluster.kill(2);
+        var runObserver = new RunObserver(plan, watched, new PretendedRealTime(time));
+        runObserver.observeBefore(STOP);
+        ports.waitedFor.set(0);
+        return runObserver;
+    }
+
+    private static Step step(Risk risk, Action action) {
+        var anything = new Check.Anything();
+        return new Step("A step", risk, Plans.HOST.value(), anything, action, anything, new Undo.NotNeeded(), 30);
+    }
+
+    private record PretendedRealTime(Clock clock) implements Clock {
+        @Override
+        public Instant now() {
+            return clock.now();
+        }
+
+        @Override
+        public boolean isRealTime() {
+            return true;
+        }
+
+        @Override
+        public void pause(Duration time) throws InterruptedException {
+            clock.pause(time);
+        }
+    }
+
+    /// Blocks each poll until `answers` opens, and counts the other reads of the lost host.
+    private final class BlockingPorts implements ForwardingEtcd, ForwardingHosts {
+        final CountDownLatch answers = new CountDownLatch(1);
+        final AtomicInteger blocked = new AtomicInteger();
+        final AtomicInteger waitedFor = new AtomicInteger();
+
+        @Override
+        public EtcdPort etcd() {
+            return cluster;
+        }
+
+        @Override
+        public HostPort hosts() {
+            return cluster;
+        }
+
+        @Override
+        public EndpointView observe(Url endpoint, Duration deadline) {
+            dial(endpoint.address());
+            return cluster.observe(endpoint, deadline);
+        }
+
+        @Override
+        public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+            dial(host);
+            return cluster.observe(host, focus, deadline);
+        }
+
+        private void dial(Address host) {
+            if (Thread.currentThread().getName().equals("absent-host")) {
+                blocked.incrementAndGet();
+                try {
+                    answers.await();
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                }
+                blocked.decrementAndGet();
+            } else if (host.equals(LOST)) {
+                waitedFor.incrementAndGet();
+            }
+        }
+    }
+}
