@@ -47,7 +47,7 @@ final class AdviceCodecsTest {
                 .read("here", "{\"kind\":\"command\",\"words\":\"A.\",\"command\":\"" + typed + "\"}");
 
         assertThat(cure.lines()).containsExactly(typed);
-        assertThat(cure.asks(START)).isEqualTo(typed.equals(START.typed()));
+        assertThat(cure.isCommand(START)).isEqualTo(typed.equals(START.typed()));
     }
 
     @Test

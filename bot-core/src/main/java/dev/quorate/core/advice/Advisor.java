@@ -171,7 +171,7 @@ public final class Advisor {
     /// Whether `next` is this cure again, at most with an introduction.
     private static boolean repeats(Cure next, Cure cure) {
         return next instanceof Cure.Command command
-                ? cure.asks(command.request())
+                ? cure.isCommand(command.request())
                 : next.lines().equals(cure.lines())
                         && !cure.words().isEmpty()
                         && next.words().endsWith(cure.words());
@@ -179,7 +179,7 @@ public final class Advisor {
 
     private static List<Cure> prependText(String text, List<Cure> cures) {
         return Stream.concat(
-                        Stream.of(cures.getFirst().introducedBy(text)),
+                        Stream.of(cures.getFirst().withPrefix(text)),
                         cures.stream().skip(1))
                 .toList();
     }

@@ -19,7 +19,7 @@ public sealed interface Cure {
     }
 
     /// Returns the same cure with this text in front of its words.
-    default Cure introducedBy(String text) {
+    default Cure withPrefix(String text) {
         var longer = (text + words()).strip();
         return switch (this) {
             case Command(_, var request, var turn) -> new Command(longer, request, turn);
@@ -39,7 +39,7 @@ public sealed interface Cure {
     }
 
     /// Whether this cure is that command.
-    default boolean asks(BotCommand wanted) {
+    default boolean isCommand(BotCommand wanted) {
         return this instanceof Command command && command.request().equals(wanted);
     }
 
@@ -115,16 +115,19 @@ public sealed interface Cure {
         /// The question, and then both answers as plain cures that begin with their condition.
         @Override
         public List<Cure> spelledOut() {
-            return Stream.of(Stream.<Cure>of(new ByHand(words)), answer("If so: ", yes), answer("If not: ", no))
+            return Stream.of(
+                            Stream.<Cure>of(new ByHand(words)),
+                            prefixFirstCure("If so: ", yes),
+                            prefixFirstCure("If not: ", no))
                     .flatMap(cures -> cures)
                     .toList();
         }
 
-        private static Stream<Cure> answer(String condition, List<Cure> cures) {
+        private static Stream<Cure> prefixFirstCure(String condition, List<Cure> cures) {
             var plain =
                     cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
             return Stream.concat(
-                    Stream.of(plain.getFirst().introducedBy(condition)),
+                    Stream.of(plain.getFirst().withPrefix(condition)),
                     plain.stream().skip(1));
         }
     }

@@ -86,7 +86,7 @@ public record Finding(
 
     /// Whether this command is all that it needs.
     public boolean isCuredOnlyBy(BotCommand command) {
-        return cures.size() == 1 && cures.getFirst().asks(command);
+        return cures.size() == 1 && cures.getFirst().isCommand(command);
     }
 
     /// Whether both are the same kind of finding about the same thing, whatever their evidence.

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// Puts findings into words, in the same way wherever they are shown.
 public final class FindingText {
-    private static final int MOST_CLUES = 5;
+    private static final int MOST_EVIDENCE = 5;
 
     private FindingText() {}
 
@@ -30,7 +30,7 @@ public final class FindingText {
     /// Cause, evidence and meaning.
     public static List<Report.Row> cause(Finding finding) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.text(finding.summary())));
-        finding.evidence().stream().limit(MOST_CLUES).map(FindingText::row).forEach(rows::add);
+        finding.evidence().stream().limit(MOST_EVIDENCE).map(FindingText::toRow).forEach(rows::add);
         if (!finding.meaning().isEmpty()) {
             rows.add(Report.Row.text(finding.meaning()));
         }
@@ -95,8 +95,8 @@ public final class FindingText {
                 + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }
 
-    private static Report.Row row(Clue clue) {
-        var text = Utc.clock(clue.at()) + "  " + clue.text();
-        return clue.quoted() ? Report.Row.quote(text) : Report.Row.columns(text);
+    private static Report.Row toRow(Clue evidence) {
+        var text = Utc.clock(evidence.at()) + "  " + evidence.text();
+        return evidence.quoted() ? Report.Row.quote(text) : Report.Row.columns(text);
     }
 }

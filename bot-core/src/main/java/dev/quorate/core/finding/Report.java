@@ -59,7 +59,7 @@ public record Report(
             return new Row(Style.COLUMNS, text);
         }
 
-        private String plain() {
+        private String toPlainText() {
             return switch (style) {
                 case HEADLINE, TEXT -> text;
                 case QUOTE -> "  | " + text;
@@ -125,6 +125,6 @@ public record Report(
     }
 
     public String text() {
-        return rows.stream().map(Row::plain).collect(Collectors.joining("\n"));
+        return rows.stream().map(Row::toPlainText).collect(Collectors.joining("\n"));
     }
 }

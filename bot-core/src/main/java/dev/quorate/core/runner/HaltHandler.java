@@ -192,7 +192,7 @@ record HaltHandler(
                         || (causes.isEmpty()
                                 && advice.nextStep().stream()
                                         .limit(1)
-                                        .anyMatch(cure -> cure.asks(BotCommand.retry(halting)))));
+                                        .anyMatch(cure -> cure.isCommand(BotCommand.retry(halting)))));
         return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 

@@ -50,7 +50,7 @@ final class WorkByHand {
                     var reason = (second.why() + " " + second.remedy().caution()).strip() + " ";
                     var cures = Stream.of(
                                     first.remedy().cures().stream(),
-                                    Stream.of(more.getFirst().introducedBy(reason)),
+                                    Stream.of(more.getFirst().withPrefix(reason)),
                                     more.stream().skip(1))
                             .flatMap(part -> part)
                             .toList();

@@ -220,7 +220,7 @@ public final class BotCertificateDetector implements Detector {
     /// A new certificate for the bot alone would not get it in, and the plan ends with the commands for one.
     private static Cure adviseRenewal(Credentials.Identity identity, ClusterState seen) {
         return CertificateExpiryDetector.findExpiredOnMembers(seen)
-                        .anyMatch(finding -> finding.cures().getFirst().asks(BotCommand.RENEW_CERTIFICATES))
+                        .anyMatch(finding -> finding.cures().getFirst().isCommand(BotCommand.RENEW_CERTIFICATES))
                 ? new Cure.Command(
                         "Renew the members' certificates first. The plan also gives the commands for my own.",
                         BotCommand.RENEW_CERTIFICATES)

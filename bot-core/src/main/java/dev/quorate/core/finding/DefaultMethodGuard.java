@@ -5,15 +5,15 @@ import java.util.function.Supplier;
 
 /// The old and the new form of a [Question]'s method default to each other, so that either can be implemented and
 /// either can be called. This ends the recursion if neither is implemented.
-final class MutualDefaults {
+final class DefaultMethodGuard {
     private record Call(Question question, String method) {}
 
     private static final ScopedValue<Call> UNDER_WAY = ScopedValue.newInstance();
 
-    private MutualDefaults() {}
+    private DefaultMethodGuard() {}
 
     /// Returns the result of the other form, or nothing if that form has led back here.
-    static <T> Optional<T> once(Question question, String method, Supplier<T> otherForm) {
+    static <T> Optional<T> callOnce(Question question, String method, Supplier<T> otherForm) {
         var call = new Call(question, method);
         return UNDER_WAY.isBound() && UNDER_WAY.get().equals(call)
                 ? Optional.empty()
