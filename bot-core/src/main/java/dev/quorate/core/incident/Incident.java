@@ -21,7 +21,7 @@ public record Incident(List<IncidentEntry> entries) {
     public static final Duration REMINDER = Duration.ofMinutes(5);
 
     /// An event of a known kind, with the time at which it was recorded.
-    public record Timed<E>(Instant at, E event) {}
+    public record TimedEvent<E>(Instant at, E event) {}
 
     public Incident {
         entries = List.copyOf(entries);
@@ -57,25 +57,25 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     /// When its last event was recorded.
-    public Instant updated() {
+    public Instant lastEventAt() {
         return entries.getLast().at();
     }
 
     public Optional<Diagnosed> diagnosis() {
-        return last(Diagnosed.class).map(Timed::event);
+        return lastEventOf(Diagnosed.class).map(TimedEvent::event);
     }
 
     /// The cause as it was last known.
     public Optional<String> cause() {
-        return named(all(Diagnosed.class).reversed()).findFirst();
+        return namedCauses(eventsOf(Diagnosed.class).reversed()).findFirst();
     }
 
     /// Each cause that was named, the earliest first.
     public List<String> causes() {
-        return named(all(Diagnosed.class)).distinct().toList();
+        return namedCauses(eventsOf(Diagnosed.class)).distinct().toList();
     }
 
-    private static Stream<String> named(List<Timed<Diagnosed>> diagnoses) {
+    private static Stream<String> namedCauses(List<TimedEvent<Diagnosed>> diagnoses) {
         return diagnoses.stream().map(one -> one.event().cause()).filter(cause -> !cause.isEmpty());
     }
 
@@ -102,39 +102,39 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     /// Whoever said `ack` last.
-    public Optional<Timed<Acknowledged>> owner() {
-        return last(Acknowledged.class);
+    public Optional<TimedEvent<Acknowledged>> owner() {
+        return lastEventOf(Acknowledged.class);
     }
 
     /// An `ack` holds for the calls before it. Who has taken a member that is down may have left it for the morning,
     /// and has not taken the lost quorum that follows.
-    public boolean isTaken() {
-        return !all(after(Called.class), Acknowledged.class).isEmpty();
+    public boolean isAcknowledged() {
+        return !eventsOf(entriesAfter(Called.class), Acknowledged.class).isEmpty();
     }
 
     /// The calls since it began, or since it last returned.
-    public List<Timed<Called>> calls() {
-        return all(after(Returned.class), Called.class);
+    public List<TimedEvent<Called>> calls() {
+        return eventsOf(entriesAfter(Returned.class), Called.class);
     }
 
     /// Whether people were called with this message of the watch.
     public boolean hasCalledWith(String message) {
-        return all(Called.class).stream()
+        return eventsOf(Called.class).stream()
                         .anyMatch(call -> call.event().message().equals(message))
-                || all(Reminded.class).stream()
+                || eventsOf(Reminded.class).stream()
                         .anyMatch(call -> call.event().message().equals(message));
     }
 
     /// The reminders of the last call.
-    public List<Timed<Reminded>> reminders() {
-        return calls().isEmpty() ? List.of() : all(after(Called.class), Reminded.class);
+    public List<TimedEvent<Reminded>> reminders() {
+        return calls().isEmpty() ? List.of() : eventsOf(entriesAfter(Called.class), Reminded.class);
     }
 
     /// Whether people must be called again for a fault that is now this urgent.
     public boolean isReminderDue(Urgency urgency, Instant now) {
         var calls = calls();
         var reminders = reminders();
-        if (!isOpen() || calls.isEmpty() || isTaken() || reminders.size() >= urgency.reminders()) {
+        if (!isOpen() || calls.isEmpty() || isAcknowledged() || reminders.size() >= urgency.maxReminders()) {
             return false;
         }
         var last =
@@ -143,20 +143,20 @@ public record Incident(List<IncidentEntry> entries) {
     }
 
     public List<PlanAsked> plans() {
-        return all(PlanAsked.class).stream().map(Timed::event).toList();
+        return eventsOf(PlanAsked.class).stream().map(TimedEvent::event).toList();
     }
 
     /// All events of one kind, the earliest first.
-    public <E extends IncidentEvent> List<Timed<E>> all(Class<E> kind) {
-        return all(entries, kind);
+    public <E extends IncidentEvent> List<TimedEvent<E>> eventsOf(Class<E> kind) {
+        return eventsOf(entries, kind);
     }
 
-    private <E extends IncidentEvent> Optional<Timed<E>> last(Class<E> kind) {
-        return all(kind).reversed().stream().findFirst();
+    private <E extends IncidentEvent> Optional<TimedEvent<E>> lastEventOf(Class<E> kind) {
+        return eventsOf(kind).reversed().stream().findFirst();
     }
 
     /// The entries after the last one of this kind; all if there is none.
-    private List<IncidentEntry> after(Class<? extends IncidentEvent> kind) {
+    private List<IncidentEntry> entriesAfter(Class<? extends IncidentEvent> kind) {
         var from = entries.size();
         while (from > 0 && !kind.isInstance(entries.get(from - 1).event())) {
             from--;
@@ -164,10 +164,10 @@ public record Incident(List<IncidentEntry> entries) {
         return entries.subList(from, entries.size());
     }
 
-    private static <E> List<Timed<E>> all(List<IncidentEntry> among, Class<E> kind) {
+    private static <E> List<TimedEvent<E>> eventsOf(List<IncidentEntry> among, Class<E> kind) {
         return among.stream()
                 .filter(entry -> kind.isInstance(entry.event()))
-                .map(entry -> new Timed<>(entry.at(), kind.cast(entry.event())))
+                .map(entry -> new TimedEvent<>(entry.at(), kind.cast(entry.event())))
                 .toList();
     }
 }

@@ -22,14 +22,14 @@ public record IncidentId(String value) {
                 PREFIX + STAMP.format(began) + "-" + Fingerprint.sha256(unique).substring(0, BRIEF));
     }
 
-    public String brief() {
+    public String shortId() {
         return value.substring(value.lastIndexOf('-') + 1);
     }
 
     /// Whether the word is the whole id, or at least four of the characters with which its last part begins.
-    public boolean isMeantBy(String word) {
+    public boolean matches(String word) {
         return value.equalsIgnoreCase(word)
-                || (word.length() >= SHORTEST && brief().startsWith(word.toLowerCase(Locale.ROOT)));
+                || (word.length() >= SHORTEST && shortId().startsWith(word.toLowerCase(Locale.ROOT)));
     }
 
     @Override

@@ -17,7 +17,7 @@ public enum Urgency {
     }
 
     /// How often people are called again while nobody says `ack`.
-    int reminders() {
+    int maxReminders() {
         return reminders;
     }
 }

@@ -46,7 +46,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
                 .filter(incident -> incident.isOpen() && rooms.mayShow(incoming, incident))
                 .filter(incident -> ack.cluster().stream().allMatch(name -> isAbout(incident, name.value())))
                 .filter(incident ->
-                        ack.word().stream().allMatch(word -> incident.id().isMeantBy(word) || isAbout(incident, word)))
+                        ack.word().stream().allMatch(word -> incident.id().matches(word) || isAbout(incident, word)))
                 .toList();
         var waiting = open.stream().filter(AckHandler::waitsForAck).toList();
         return waiting.isEmpty() ? open : waiting;
@@ -57,7 +57,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static boolean waitsForAck(Incident incident) {
-        return !incident.calls().isEmpty() && !incident.isTaken();
+        return !incident.calls().isEmpty() && !incident.isAcknowledged();
     }
 
     private void askWhichIncident(Incoming incoming, List<Incident> several) {
@@ -73,7 +73,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static String ackCommand(Incident incident) {
-        return "ack " + incident.id().brief();
+        return "ack " + incident.id().shortId();
     }
 
     private void acknowledge(Incoming incoming, String person, ParsedCommand.Ack ack, List<Incident> meant) {
@@ -105,7 +105,7 @@ public record AckHandler(People people, RoomDirectory rooms, Notifier notifier, 
     }
 
     private static boolean isTakenBy(String person, Incident incident) {
-        return incident.isTaken() && ownerOf(incident).anyMatch(person::equals);
+        return incident.isAcknowledged() && ownerOf(incident).anyMatch(person::equals);
     }
 
     private static Stream<String> ownerOf(Incident incident) {

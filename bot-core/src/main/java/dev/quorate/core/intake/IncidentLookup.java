@@ -32,7 +32,7 @@ public record IncidentLookup(IncidentJournal incidents, RoomDirectory rooms, Run
 
     Optional<IncidentSummary> findById(Incoming incoming, String word) {
         return incidents.all().stream()
-                .filter(id -> id.isMeantBy(word))
+                .filter(id -> id.matches(word))
                 .map(this::read)
                 .filter(incident -> rooms.mayShow(incoming, incident))
                 .findFirst()

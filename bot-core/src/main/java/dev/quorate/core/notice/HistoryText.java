@@ -24,7 +24,7 @@ public final class HistoryText {
         var lines = new ArrayList<>(List.of("The last incidents on " + cluster + ", the newest first:"));
         incidents.forEach(incident -> lines.addAll(incident.historyLines()));
         lines.add("For more about the newest, say `brief "
-                + incidents.getFirst().incident().id().brief() + "`.");
+                + incidents.getFirst().incident().id().shortId() + "`.");
         return String.join("\n", lines) + "\n\n" + plans(cluster, newest, all);
     }
 

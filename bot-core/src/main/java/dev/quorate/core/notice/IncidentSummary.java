@@ -46,7 +46,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
 
     /// The answer to `brief`.
     public String brief() {
-        var id = incident.id().brief();
+        var id = incident.id().shortId();
         var lines = new ArrayList<>(List.of("Incident " + id + " is " + state() + "."));
         facts().forEach((name, text) -> lines.add(name + ": " + Escaped.line(text)));
         lines.add("For the post-mortem, run `quorate record export " + id + "` on my machine.");
@@ -56,7 +56,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     /// Its entry in `history`.
     List<String> historyLines() {
         var lines = new ArrayList<>(List.of(Utc.day(incident.opened().since()) + "  "
-                + incident.id().brief() + "  " + state() + "  " + incident.title()));
+                + incident.id().shortId() + "  " + state() + "  " + incident.title()));
         incident.cause().ifPresent(cause -> lines.add("  " + cause));
         lines.add("  taken by " + ownerName()
                 + (incident.plans().isEmpty()
@@ -84,8 +84,9 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     }
 
     private String called() {
-        var calls = incident.all(IncidentEvent.Called.class);
-        var times = calls.size() + incident.all(IncidentEvent.Reminded.class).size();
+        var calls = incident.eventsOf(IncidentEvent.Called.class);
+        var times =
+                calls.size() + incident.eventsOf(IncidentEvent.Reminded.class).size();
         return calls.isEmpty()
                 ? "nobody"
                 : people(calls.getFirst().event().people()) + " at "
@@ -93,7 +94,7 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     }
 
     private String takenBy() {
-        var acks = incident.all(IncidentEvent.Acknowledged.class).stream()
+        var acks = incident.eventsOf(IncidentEvent.Acknowledged.class).stream()
                 .map(ack -> ack.event().person() + " at " + Utc.clock(ack.at()))
                 .toList();
         return acks.isEmpty() ? "nobody" : few(acks, ", then ");

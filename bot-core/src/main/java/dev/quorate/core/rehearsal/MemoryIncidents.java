@@ -52,7 +52,7 @@ final class MemoryIncidents implements IncidentJournal {
 
     @Override
     public List<IncidentId> activeSince(Instant time) {
-        return matching(incident -> incident.isOpen() || incident.updated().isAfter(time));
+        return matching(incident -> incident.isOpen() || incident.lastEventAt().isAfter(time));
     }
 
     private synchronized List<IncidentId> matching(Predicate<Incident> wanted) {

@@ -42,12 +42,12 @@ public final class IncidentAlerts {
 
     /// A call from before the incident returned is resolved: the return itself calls nobody.
     private static List<Pager.Alert> of(Incident incident, Optional<PageAddress> page, Instant validUntil) {
-        var calls = incident.all(IncidentEvent.Called.class);
+        var calls = incident.eventsOf(IncidentEvent.Called.class);
         if (calls.isEmpty()) {
             return List.of();
         }
         var firstFiring = calls.size() - (incident.isOpen() ? incident.calls().size() : 0);
-        var ends = incident.all(IncidentEvent.Closed.class);
+        var ends = incident.eventsOf(IncidentEvent.Closed.class);
         var link = page.map(
                 address -> address.ofCluster(incident.opened().cluster()).url());
         var annotations = annotations(incident, link);
@@ -99,7 +99,7 @@ public final class IncidentAlerts {
                 "cause", cause,
                 "next_step", nextStep,
                 "link", link.orElse(""),
-                "incident", incident.id().brief(),
+                "incident", incident.id().shortId(),
                 "owner", incident.owner().map(ack -> ack.event().person()).orElse("")));
         annotations.values().removeIf(String::isEmpty);
         return annotations;

@@ -96,7 +96,8 @@ public final class IncidentRecorder {
     public synchronized List<Incident> recent() {
         var oldest = clock.now().minus(KEPT_AFTER_END);
         recent.values()
-                .removeIf(incident -> !incident.isOpen() && incident.updated().isBefore(oldest));
+                .removeIf(
+                        incident -> !incident.isOpen() && incident.lastEventAt().isBefore(oldest));
         return List.copyOf(recent.values());
     }
 

@@ -33,8 +33,8 @@ final class IncidentText {
                 1,
                 Report.Row.text(
                         (time + " " + incident.map(IncidentText::ownership).orElse("")).strip()));
-        var ack = incident.filter(open -> !open.isTaken())
-                .map(open -> "ack " + open.id().brief());
+        var ack = incident.filter(open -> !open.isAcknowledged())
+                .map(open -> "ack " + open.id().shortId());
         return Report.of(rows)
                 .about(report.findings())
                 .offering(Stream.concat(report.buttons().stream(), ack.stream()).toList())
@@ -44,7 +44,7 @@ final class IncidentText {
     /// Who is on it, or how to say so. Empty if nobody is, and nobody was called.
     static String ownership(Incident incident) {
         var owner = incident.owner();
-        if (incident.isTaken()) {
+        if (incident.isAcknowledged()) {
             return owner.map(ack -> ack.event().person() + " has been on it since " + Utc.clock(ack.at()) + ".")
                     .orElseThrow();
         }
@@ -111,7 +111,7 @@ final class IncidentText {
                         + past(message))));
         incident.ifPresent(ended -> rows.add(Report.Row.text(
                 ended.owner().map(ack -> ack.event().person() + " was on it. ").orElse("")
-                        + "For a summary, say `brief " + ended.id().brief() + "`.")));
+                        + "For a summary, say `brief " + ended.id().shortId() + "`.")));
         return Report.of(rows).judging(true);
     }
 

@@ -37,7 +37,8 @@ public final class IncidentExport {
         return Markup.page(export.history.name(), body);
     }
 
-    /// Returns the input for `quorate record verify FILE`: the incident's events as stored, and an export of each plan.
+    /// Returns the input for `quorate record verify FILE`: the incident's events as stored, and an export of each
+    /// plan.
     public static List<String> json(SqlJournal journal, IncidentId id) {
         var asRun = new RunId(id.value());
         IncidentHistory history;
@@ -93,7 +94,7 @@ public final class IncidentExport {
 
     private List<String> messages() {
         var lines = new ArrayList<String>();
-        for (var told : history.incident().all(IncidentEvent.Diagnosed.class)) {
+        for (var told : history.incident().eventsOf(IncidentEvent.Diagnosed.class)) {
             lines.add(Times.second(told.at()));
             told.event()
                     .text()

@@ -56,7 +56,7 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
     /// Such as `Incident 4c1d9e07 on prod`.
     String name() {
         var cluster = incident.opened().cluster();
-        return "Incident " + incident.id().brief() + (cluster.isEmpty() ? "" : " on " + cluster);
+        return "Incident " + incident.id().shortId() + (cluster.isEmpty() ? "" : " on " + cluster);
     }
 
     List<Moment> timeline() {

@@ -24,7 +24,7 @@ public sealed interface RunSelector {
                 ? journal.planned(word.toLowerCase(Locale.ROOT))
                 : exact;
         var incidents = journal.incidents().all().stream()
-                .filter(id -> id.isMeantBy(word))
+                .filter(id -> id.matches(word))
                 .toList();
         var names = Stream.concat(fits.stream(), incidents.stream())
                 .map(Object::toString)

@@ -76,7 +76,7 @@ final class StorelessWatch implements AutoCloseable {
         incidents = IncidentJournal.NONE;
         return seen.all().reversed().stream()
                 .map(id -> new Incident(seen.entries(id)))
-                .filter(incident -> incident.all(IncidentEvent.Called.class).stream()
+                .filter(incident -> incident.eventsOf(IncidentEvent.Called.class).stream()
                         .anyMatch(call -> call.event().urgency().compareTo(Urgency.CRITICAL) >= 0))
                 .toList();
     }

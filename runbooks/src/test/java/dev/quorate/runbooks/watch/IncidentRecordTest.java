@@ -49,7 +49,7 @@ final class IncidentRecordTest {
         bot.runs("replace member 10.0.1.2");
         bot.seconds(30);
 
-        var brief = bot.reply("dave", "brief " + recorded().getFirst().id().brief());
+        var brief = bot.reply("dave", "brief " + recorded().getFirst().id().shortId());
         var told = String.join(
                 "\n\n", bot.message().text(), bot.reply("dave", "history").text(), brief.text());
         Golden.matches("incident-history", told.replaceAll("\\b[0-9a-f]{8}\\b", "ID") + "\n");
