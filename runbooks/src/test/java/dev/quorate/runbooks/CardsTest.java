@@ -167,7 +167,7 @@ class CardsTest {
         if (!(reply instanceof Notice.CardShown(var card))) {
             throw new AssertionError(name + ": " + ask + " got no card: " + reply.text());
         }
-        add(name, card.request().plan(), CardView.whole(card).text());
+        add(name, card.request().plan(), CardView.unabridged(card).toPlainText());
     }
 
     /// For what the rehearsal cannot stage. Such a card lacks the diagnosis and the trials.

@@ -9,8 +9,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
@@ -162,7 +162,7 @@ public abstract class RenderingContract<M> {
 
     private void isSafe(RenderedNotice<M> rendered) {
         isSafe(rendered.message());
-        rendered.file().map(Document::text).ifPresent(RenderingContract::isVisible);
+        rendered.file().map(TextAttachment::text).ifPresent(RenderingContract::isVisible);
     }
 
     private static void isVisible(String text) {

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.channel.MessageIndex;
 import dev.quorate.core.delivery.chat.ChatDialect;
-import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
@@ -31,7 +31,8 @@ public record PostedCards(
     public void showPlan(String digest, Place place) {
         findCard(digest)
                 .ifPresent(card -> replyPrivately(
-                        place, WholePlan.parts(card, dialect.limits().longestText())));
+                        place,
+                        FullPlanLayout.splitIntoMessages(card, dialect.limits().longestText())));
     }
 
     public void replyPrivately(Place place, List<String> texts) {

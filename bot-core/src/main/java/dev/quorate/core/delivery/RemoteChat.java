@@ -7,8 +7,8 @@ import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.ConnectionState;
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -42,7 +42,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
             Function<Request, List<String>> approvers,
             Function<Progress, Url> via,
             Clock clock,
-            Optional<PageAddress> page) {
+            Optional<WebPageAddress> page) {
         /// For a bot without a web page.
         public Dependencies(
                 Store store, Function<Request, List<String>> approvers, Function<Progress, Url> via, Clock clock) {
@@ -90,7 +90,7 @@ public abstract class RemoteChat<M> implements ChatPort.Queued, AutoCloseable {
     }
 
     @Override
-    public final Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
+    public final Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
         return links.send(place, words, link);
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.delivery.chat.ChatClient;
 import dev.quorate.core.delivery.chat.ChatDialect;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Place;
@@ -16,7 +16,7 @@ record SecretLinkSender<M>(ChatClient<M> client, ChatRenderer<M> rendering, Chat
     private static final String AGAIN = "Say `page` again in a minute.";
 
     /// Returns what is left to tell at the place.
-    Optional<Notice> send(Place place, String words, Sheet.Link link) {
+    Optional<Notice> send(Place place, String words, MessageLayout.Link link) {
         var commandOrigin = dialect.originOf(place).orElseThrow();
         return switch (client.sendSecret(
                 place.channel(), commandOrigin.user(), commandOrigin.cardIn(), rendering.renderText(words, link))) {

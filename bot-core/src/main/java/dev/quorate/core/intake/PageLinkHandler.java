@@ -1,6 +1,6 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Entrance;
@@ -59,7 +59,8 @@ public final class PageLinkHandler {
         var words = "This link shows you the clusters of this room. It works once, within " + Entrance.VALID.toMinutes()
                 + " minutes. Do not pass it on.";
         return notifier.chatAt(incoming.place())
-                .flatMap(chat -> chat.sendPrivateLink(incoming.place(), words, new Sheet.Link("Open the page", url)));
+                .flatMap(chat ->
+                        chat.sendPrivateLink(incoming.place(), words, new MessageLayout.Link("Open the page", url)));
     }
 
     private static Optional<Refusal> refusal(String why, String instead) {

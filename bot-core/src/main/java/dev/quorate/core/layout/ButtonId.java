@@ -42,7 +42,7 @@ public enum ButtonId {
     }
 
     /// Returns the command of a `SAY` button, or empty for any other button.
-    public static Optional<String> said(String id) {
+    public static Optional<String> parseCommand(String id) {
         return Optional.of(id)
                 .filter(one -> one.startsWith(SAY))
                 .map(one -> one.substring(SAY.length()))
@@ -55,13 +55,13 @@ public enum ButtonId {
     }
 
     /// What a form says, in the words of the grammar. An empty field is left out, and a cluster's name stays one word.
-    public static String sentence(String word, String digest, String cluster, String reason) {
+    public static String formCommand(String word, String digest, String cluster, String reason) {
         return word + " " + digest + (cluster.isEmpty() ? "" : " on " + cluster.replace(' ', '_'))
                 + (reason.isEmpty() ? "" : " because " + reason);
     }
 
     /// Returns the command word that a click sends, or the button's own id if it sends no command.
-    public String word() {
+    public String commandWord() {
         return switch (this) {
             case APPROVE, APPROVE_IN_WORDS, APPROVE_AFTER_READING -> APPROVE.id;
             case DENY, PLAN, RECHECK, STOP, RESUME, RETRY, ABORT -> id;

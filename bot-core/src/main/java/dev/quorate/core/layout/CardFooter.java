@@ -15,10 +15,11 @@ public final class CardFooter {
     public static String of(Card card, boolean whole) {
         var plan = card.plan();
         return "Run " + card.run() + ". Cluster seen at " + Utc.clock(plan.observedAt()) + ". Digest "
-                + plan.digest().hex() + "." + (card.state() == RunState.WAITING && whole ? words(card) : "");
+                + plan.digest().hex() + "."
+                + (card.state() == RunState.WAITING && whole ? describeTypedCommand(card) : "");
     }
 
-    private static String words(Card card) {
+    private static String describeTypedCommand(Card card) {
         var command = ApprovalDecision.approveCommand(card.request(), card.votes());
         return " To type instead: " + command + (command.endsWith(".") ? "" : ".");
     }

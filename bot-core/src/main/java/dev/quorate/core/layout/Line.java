@@ -35,16 +35,16 @@ public record Line(List<Span> spans) {
     }
 
     public static Line bold(String text) {
-        return new Line(List.of()).with(text, Style.BOLD);
+        return new Line(List.of()).appendSpan(text, Style.BOLD);
     }
 
     /// Returns sentences of ours as one line, with their commands as code.
-    static Line prose(String text) {
-        return of("").andMarked(text.replace('\n', ' '));
+    static Line fromProse(String text) {
+        return of("").andWithBackticks(text.replace('\n', ' '));
     }
 
     public Line and(String text) {
-        return with(text, Style.PLAIN);
+        return appendSpan(text, Style.PLAIN);
     }
 
     public Line and(Line more) {
@@ -52,11 +52,11 @@ public record Line(List<Span> spans) {
     }
 
     public Line andBold(String text) {
-        return with(text, Style.BOLD);
+        return appendSpan(text, Style.BOLD);
     }
 
     public Line andCode(String text) {
-        return with(text, Style.CODE);
+        return appendSpan(text, Style.CODE);
     }
 
     public Line andTime(Instant at) {
@@ -64,31 +64,33 @@ public record Line(List<Span> spans) {
     }
 
     /// Appends text, styling parts between backticks as code. The core marks commands that way.
-    public Line andMarked(String text) {
+    public Line andWithBackticks(String text) {
         var parts = text.split("`", -1);
         var line = this;
         for (var at = 0; at < parts.length; at++) {
             var open = at % 2 == 1 && at == parts.length - 1;
-            line = open ? line.and("`" + parts[at]) : line.with(parts[at], at % 2 == 1 ? Style.CODE : Style.PLAIN);
+            line = open
+                    ? line.and("`" + parts[at])
+                    : line.appendSpan(parts[at], at % 2 == 1 ? Style.CODE : Style.PLAIN);
         }
         return line;
     }
 
     /// Styles URLs as code, for chats that turn every URL outside of code into a link.
     public Line withUrlsAsCode() {
-        return restyled("https?://[\\w.:\\[\\]-]{1,253}:\\d{1,5}", Style.CODE, 0);
+        return restyleMatches("https?://[\\w.:\\[\\]-]{1,253}:\\d{1,5}", Style.CODE, 0);
     }
 
     /// Styles these times as times. Any other time in the text, such as one that a person wrote, stays text.
     Line withTimes(List<Instant> times) {
         var line = this;
         for (var time : times) {
-            line = line.restyled(Utc.clock(time), Style.TIME, time.getEpochSecond());
+            line = line.restyleMatches(Utc.clock(time), Style.TIME, time.getEpochSecond());
         }
         return line;
     }
 
-    private Line restyled(String pattern, Style style, long second) {
+    private Line restyleMatches(String pattern, Style style, long second) {
         var parted = new ArrayList<Span>();
         for (var span : spans) {
             var parts = span.style() == Style.PLAIN
@@ -107,7 +109,7 @@ public record Line(List<Span> spans) {
     }
 
     /// Counts the characters of all lines, line ends included.
-    public static int characters(List<Line> lines) {
+    public static int countCharacters(List<Line> lines) {
         return lines.stream().mapToInt(line -> line.length() + 1).sum();
     }
 
@@ -115,19 +117,19 @@ public record Line(List<Span> spans) {
         return spans.stream().mapToInt(span -> span.text().length()).sum();
     }
 
-    public String plain() {
+    public String toPlainText() {
         return String.join("", spans.stream().map(Span::text).toList());
     }
 
     /// Returns the text with its code between backticks, for a terminal.
-    String marked() {
+    String toBacktickText() {
         return spans.stream()
                 .map(span -> span.style() == Style.CODE ? "`" + span.text() + "`" : span.text())
                 .collect(Collectors.joining());
     }
 
     /// Cuts the line to `most` characters, and marks the cut. Code stays whole or goes: half a command is another one.
-    public Line within(int most) {
+    public Line truncate(int most) {
         if (length() <= most) {
             return this;
         }
@@ -150,7 +152,7 @@ public record Line(List<Span> spans) {
         return new Line(kept);
     }
 
-    private Line with(String text, Style style) {
+    private Line appendSpan(String text, Style style) {
         var safe = Escaped.forChat(text);
         if (safe.isEmpty()) {
             return this;

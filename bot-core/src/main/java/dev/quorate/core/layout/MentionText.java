@@ -8,24 +8,24 @@ public final class MentionText {
 
     private MentionText() {}
 
-    public static Line approvers(Card card) {
-        return Line.bold(Headline.brief(card))
-                .and(" Plan " + card.plan().digest().brief() + " needs " + needed(card) + ", until ")
+    public static Line callApprovers(Card card) {
+        return Line.bold(CardHeadline.notificationText(card))
+                .and(" Plan " + card.plan().digest().brief() + " needs " + describeNeededVotes(card) + ", until ")
                 .andTime(card.request().expires())
                 .and(DECIDE);
     }
 
     public static Line reminder(Card card) {
-        return Line.bold(Headline.brief(card))
-                .and(" Half of the time is gone: plan " + card.plan().digest().brief() + " still needs " + needed(card)
-                        + ". It expires at ")
+        return Line.bold(CardHeadline.notificationText(card))
+                .and(" Half of the time is gone: plan " + card.plan().digest().brief() + " still needs "
+                        + describeNeededVotes(card) + ". It expires at ")
                 .andTime(card.request().expires())
                 .and(DECIDE);
     }
 
-    private static String needed(Card card) {
-        var facts = new CardFacts(card);
-        return facts.missing() + " from " + facts.groups() + " (not "
+    private static String describeNeededVotes(Card card) {
+        var facts = new CardSummaryRows(card);
+        return facts.describeMissingVotes() + " from " + facts.approverGroups() + " (not "
                 + card.request().asker() + ")";
     }
 }

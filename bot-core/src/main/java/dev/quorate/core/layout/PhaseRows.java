@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// The steps of a card: a row for each phase, in which each step has its number and its label.
 
 public record PhaseRows(Card card) {
-    public enum Status {
+    public enum StepStatus {
         PENDING(""),
         DONE("done"),
         NOW("now"),
@@ -25,72 +25,80 @@ public record PhaseRows(Card card) {
 
         private final String words;
 
-        Status(String words) {
+        StepStatus(String words) {
             this.words = words;
         }
 
-        public String words() {
+        public String label() {
             return words;
         }
     }
 
     /// Steps that read the same, apart from their hosts, share one entry.
-    private record Entry(int first, int last, String words, List<String> hosts, boolean isFinal, Status status) {
-        boolean isLike(Entry next) {
+    private record StepGroup(
+            int first, int last, String words, List<String> hosts, boolean isFinal, StepStatus status) {
+        boolean canMergeWith(StepGroup next) {
             return words.equals(next.words) && status == next.status && !isFinal && !next.isFinal;
         }
 
-        Entry and(Entry next) {
+        StepGroup merge(StepGroup next) {
             var all = Stream.concat(hosts.stream(), next.hosts.stream())
                     .distinct()
                     .toList();
-            return new Entry(first, next.last, words, all, false, status);
+            return new StepGroup(first, next.last, words, all, false, status);
         }
     }
 
-    Row of(Phase phase) {
-        var entries = entries(phase);
+    CardRow rowOf(PlanPhase phase) {
+        var entries = groupSteps(phase);
         var status = entries.getFirst().status();
-        var isAlike = entries.stream().allMatch(entry -> entry.status() == status)
-                && (status == Status.DONE || status == Status.NOT_RUN || status == Status.UNDONE);
+        var isAlike = entries.stream().allMatch(stepGroup -> stepGroup.status() == status)
+                && (status == StepStatus.DONE || status == StepStatus.NOT_RUN || status == StepStatus.UNDONE);
         var label = !isAlike
                 ? phase.title()
-                : status == Status.DONE
-                        ? Symbols.DONE + " " + phase.title()
+                : status == StepStatus.DONE
+                        ? CardSymbols.DONE + " " + phase.title()
                         : phase.title() + " (" + status.words + ")";
-        return new Row(
+        return new CardRow(
                 label,
-                entries.stream().map(entry -> line(phase, entry, !isAlike)).toList());
+                entries.stream()
+                        .map(stepGroup -> formatGroup(phase, stepGroup, !isAlike))
+                        .toList());
     }
 
-    private List<Entry> entries(Phase phase) {
+    private List<StepGroup> groupSteps(PlanPhase phase) {
         var plan = card.plan();
-        var entries = new ArrayList<Entry>();
+        var entries = new ArrayList<StepGroup>();
         for (var number = phase.first(); number <= phase.last(); number++) {
             var label = StepLabel.of(plan, number);
-            var entry = new Entry(
-                    number, number, label.words(), label.host().stream().toList(), isFinal(number), status(number));
+            var stepGroup = new StepGroup(
+                    number,
+                    number,
+                    label.words(),
+                    label.host().stream().toList(),
+                    isIrreversible(number),
+                    statusOfStep(number));
             entries.add(
-                    !entries.isEmpty() && entries.getLast().isLike(entry)
-                            ? entries.removeLast().and(entry)
-                            : entry);
+                    !entries.isEmpty() && entries.getLast().canMergeWith(stepGroup)
+                            ? entries.removeLast().merge(stepGroup)
+                            : stepGroup);
         }
         return entries;
     }
 
-    private Line line(Phase phase, Entry entry, boolean withStatus) {
-        var isSaid = entry.hosts().isEmpty() || phase.host().isPresent() || worksOnOneHost();
-        var line = Line.of(entry.first() + (entry.last() > entry.first() ? "-" + entry.last() : "") + " "
-                + entry.words() + (isSaid ? "" : " on " + Amounts.list(entry.hosts())));
-        if (entry.isFinal()) {
+    private Line formatGroup(PlanPhase phase, StepGroup stepGroup, boolean withStatus) {
+        var isSaid = stepGroup.hosts().isEmpty() || phase.host().isPresent() || worksOnOneHost();
+        var line = Line.of(stepGroup.first() + (stepGroup.last() > stepGroup.first() ? "-" + stepGroup.last() : "")
+                + " " + stepGroup.words() + (isSaid ? "" : " on " + Amounts.list(stepGroup.hosts())));
+        if (stepGroup.isFinal()) {
             line = line.and(" ").andBold("(no way back)");
         }
-        if (!withStatus || entry.status() == Status.PENDING) {
+        if (!withStatus || stepGroup.status() == StepStatus.PENDING) {
             return line;
         }
-        return entry.status() == Status.DONE
-                ? line.and(" " + Symbols.DONE)
-                : line.and(" ").andBold("(" + entry.status().words + ")");
+        return stepGroup.status() == StepStatus.DONE
+                ? line.and(" " + CardSymbols.DONE)
+                : line.and(" ").andBold("(" + stepGroup.status().words + ")");
     }
 
     /// The title of such a plan names the host.
@@ -105,44 +113,44 @@ public record PhaseRows(Card card) {
     }
 
     /// Whether there is no undo for this step.
-    public boolean isFinal(int number) {
-        return Stakes.isFinal(card.plan().step(number));
+    public boolean isIrreversible(int number) {
+        return PlanRiskText.isIrreversible(card.plan().step(number));
     }
 
-    public Status status(int number) {
+    public StepStatus statusOfStep(int number) {
         if (card.state() == RunState.WAITING) {
-            return Status.PENDING;
+            return StepStatus.PENDING;
         }
         if (card.state().over() && number > card.verified() + 1) {
-            return Status.NOT_RUN;
+            return StepStatus.NOT_RUN;
         }
-        return card.mark().isBack() ? onTheWayBack(number) : onTheWay(number);
+        return card.mark().isBack() ? rollbackStatus(number) : forwardStatus(number);
     }
 
-    private Status onTheWay(int number) {
+    private StepStatus forwardStatus(int number) {
         if (number <= card.verified()) {
-            return Status.DONE;
+            return StepStatus.DONE;
         }
         if (number != card.mark().step()) {
-            return Status.PENDING;
+            return StepStatus.PENDING;
         }
         return switch (card.state()) {
-            case RUNNING -> Status.NOW;
-            case PAUSED, STOPPED -> Status.NEXT;
-            case NEEDS_PERSON -> Status.HALTED;
-            case FAILED -> Status.FAILED;
-            case WAITING, DONE, DENIED, EXPIRED, VOID -> Status.PENDING;
+            case RUNNING -> StepStatus.NOW;
+            case PAUSED, STOPPED -> StepStatus.NEXT;
+            case NEEDS_PERSON -> StepStatus.HALTED;
+            case FAILED -> StepStatus.FAILED;
+            case WAITING, DONE, DENIED, EXPIRED, VOID -> StepStatus.PENDING;
         };
     }
 
-    private Status onTheWayBack(int number) {
+    private StepStatus rollbackStatus(int number) {
         if (number == card.mark().step() && card.state().underWay()) {
-            return Status.UNDOING;
+            return StepStatus.UNDOING;
         }
         if (number > card.verified()) {
-            return card.state().over() ? Status.UNFINISHED : Status.PENDING;
+            return card.state().over() ? StepStatus.UNFINISHED : StepStatus.PENDING;
         }
         var hasUndo = card.plan().step(number).undo() instanceof Undo.By;
-        return number > card.mark().step() && hasUndo ? Status.UNDONE : Status.DONE;
+        return number > card.mark().step() && hasUndo ? StepStatus.UNDONE : StepStatus.DONE;
     }
 }

@@ -13,26 +13,26 @@ final class ReportLayout {
     private ReportLayout() {}
 
     /// Lays out a refusal like a diagnosis, with a button for its cure.
-    static Sheet of(Notice.Refused refused, Budget budget) {
+    static MessageLayout of(Notice.Refused refused, MessageSizeLimits sizeLimits) {
         var refusal = refused.refusal();
         var rows = Stream.concat(
                 Stream.of(Report.Row.headline(refusal.what()), Report.Row.text(refusal.why())),
                 refusal.instead().lines().map(Report.Row::text));
-        return of(Report.of(rows.toList()).offering(refused.commands()), budget);
+        return of(Report.of(rows.toList()).offering(refused.commands()), sizeLimits);
     }
 
     /// For a message that is edited later, and so can have no file.
-    static Sheet inOneMessage(Report report, Budget budget) {
-        var sheet = of(report, budget);
-        if (sheet.file().isEmpty()) {
-            return sheet;
+    static MessageLayout inOneMessage(Report report, MessageSizeLimits sizeLimits) {
+        var messageLayout = of(report, sizeLimits);
+        if (messageLayout.file().isEmpty()) {
+            return messageLayout;
         }
-        var lines = new ArrayList<>(sheet.lines());
-        lines.set(lines.size() - 1, Line.of("").andMarked("Say `diagnose` for the rest."));
-        return new Sheet(lines, sheet.columns(), false, Optional.empty()).offering(report.buttons());
+        var lines = new ArrayList<>(messageLayout.lines());
+        lines.set(lines.size() - 1, Line.of("").andWithBackticks("Say `diagnose` for the rest."));
+        return new MessageLayout(lines, messageLayout.columns(), false, Optional.empty()).withButtons(report.buttons());
     }
 
-    static Sheet of(Report report, Budget budget) {
+    static MessageLayout of(Report report, MessageSizeLimits sizeLimits) {
         var rows = report.rows();
         var prose = rows.size();
         while (prose > 1 && rows.get(prose - 1).style() == Report.Style.COLUMNS) {
@@ -40,40 +40,43 @@ final class ReportLayout {
         }
         var lines = new ArrayList<Line>();
         var columns = new ArrayList<Line>();
-        var remaining = budget.message() - 200;
+        var remaining = sizeLimits.message() - 200;
         for (var at = 0; at < rows.size(); at++) {
-            var line = at < prose ? line(rows.get(at)) : Line.of(rows.get(at).text());
+            var line =
+                    at < prose ? styleRow(rows.get(at)) : Line.of(rows.get(at).text());
             remaining -= line.length() + 1;
             // Half a command is another command, and the lines after a missing one may depend on it.
-            if (remaining < 0 || line.length() > budget.line()) {
+            if (remaining < 0 || line.length() > sizeLimits.line()) {
                 lines.add(Line.of("The whole answer is in the attached file."));
-                return new Sheet(lines, columns, false, Optional.of(whole(report))).offering(report.buttons());
+                return new MessageLayout(lines, columns, false, Optional.of(asAttachment(report)))
+                        .withButtons(report.buttons());
             }
             (at < prose ? lines : columns).add(line);
         }
-        return new Sheet(lines, columns, false, report.file().map(ReportLayout::document)).offering(report.buttons());
+        return new MessageLayout(lines, columns, false, report.file().map(ReportLayout::toAttachment))
+                .withButtons(report.buttons());
     }
 
-    private static Line line(Report.Row row) {
+    private static Line styleRow(Report.Row row) {
         return switch (row.style()) {
             case HEADLINE -> Line.bold(row.text());
-            case TEXT -> Line.of("").andMarked(row.text());
+            case TEXT -> Line.of("").andWithBackticks(row.text());
             case QUOTE -> Line.of("| ").andCode(row.text());
             case COMMAND -> Line.of("").andCode(row.text());
             case COLUMNS -> Line.of("\u2022 " + row.text());
         };
     }
 
-    private static Document whole(Report report) {
-        return document(new Report.Attachment(
+    private static TextAttachment asAttachment(Report report) {
+        return toAttachment(new Report.Attachment(
                 "answer.txt",
                 "The whole answer",
                 report.text() + "\n"
                         + report.file().map(file -> "\n" + file.text()).orElse("")));
     }
 
-    private static Document document(Report.Attachment file) {
-        return new Document(
+    private static TextAttachment toAttachment(Report.Attachment file) {
+        return new TextAttachment(
                 file.name(),
                 file.title(),
                 file.text().lines().map(line -> Escaped.line(line) + "\n").collect(Collectors.joining()));

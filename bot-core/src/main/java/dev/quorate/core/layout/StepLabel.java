@@ -17,9 +17,9 @@ import java.util.Optional;
 /// so they are neither stored nor hashed.
 ///
 /// - `host`: where the step works, if the words do not say it
-record StepLabel(String words, Part part, Optional<String> host) {
+record StepLabel(String words, StepRole part, Optional<String> host) {
     /// The first six give a phase its name. The others belong to the phase around them.
-    enum Part {
+    enum StepRole {
         BACK_UP,
         TAKE_OUT,
         JOIN,
@@ -47,90 +47,99 @@ record StepLabel(String words, Part part, Optional<String> host) {
     static StepLabel of(Plan plan, int number) {
         var step = plan.step(number);
         return switch (step.action()) {
-            case Action.Look _ -> look(plan, number);
+            case Action.Look _ -> labelReadOnlyStep(plan, number);
             case Action.SaveSnapshot save ->
-                anywhere("Snapshot from " + save.endpoint().host(), Part.BACK_UP);
+                withoutHost("Snapshot from " + save.endpoint().host(), StepRole.BACK_UP);
             case Action.MoveLeader move
-            when Phase.restarts(plan) && !ledAtFirst(plan, move.from()) ->
-                anywhere("Hand over if it leads", Part.HAND_OVER);
-            case Action.MoveLeader move -> anywhere("Make " + where(plan, move.to()) + " leader", Part.HAND_OVER);
-            case Action.RemoveMember(var member) -> at(where(plan, member), "Remove the member", Part.TAKE_OUT);
-            case Action.AddLearner(var url) -> at(url.host(), "Add a learner", Part.JOIN);
-            case Action.AddVoter(var url) -> at(url.host(), "Add a voter", Part.JOIN);
-            case Action.Promote(var url) -> at(url.host(), "Promote", Part.JOIN);
-            case Action.RemoveAdded(var url) -> at(url.host(), "Remove the new member", Part.TAKE_OUT);
-            case Action.UpdatePeerUrl update -> at(update.peerUrl().host(), "Set its peer URL", Part.TIDY);
-            case Action.DisarmCorrupt _ -> anywhere("Clear the alarm CORRUPT", Part.TIDY);
-            case Action.DisarmAlarms _ -> anywhere("Clear the alarms", Part.TIDY);
-            case Action.DisarmNoSpace _ -> anywhere("Clear the alarm NOSPACE", Part.DISARM);
+            when PlanPhase.hasRollingRestart(plan) && !wasInitialLeader(plan, move.from()) ->
+                withoutHost("Hand over if it leads", StepRole.HAND_OVER);
+            case Action.MoveLeader move ->
+                withoutHost("Make " + hostOfMember(plan, move.to()) + " leader", StepRole.HAND_OVER);
+            case Action.RemoveMember(var member) ->
+                onHost(hostOfMember(plan, member), "Remove the member", StepRole.TAKE_OUT);
+            case Action.AddLearner(var url) -> onHost(url.host(), "Add a learner", StepRole.JOIN);
+            case Action.AddVoter(var url) -> onHost(url.host(), "Add a voter", StepRole.JOIN);
+            case Action.Promote(var url) -> onHost(url.host(), "Promote", StepRole.JOIN);
+            case Action.RemoveAdded(var url) -> onHost(url.host(), "Remove the new member", StepRole.TAKE_OUT);
+            case Action.UpdatePeerUrl update -> onHost(update.peerUrl().host(), "Set its peer URL", StepRole.TIDY);
+            case Action.DisarmCorrupt _ -> withoutHost("Clear the alarm CORRUPT", StepRole.TIDY);
+            case Action.DisarmAlarms _ -> withoutHost("Clear the alarms", StepRole.TIDY);
+            case Action.DisarmNoSpace _ -> withoutHost("Clear the alarm NOSPACE", StepRole.DISARM);
             case Action.Compact compact ->
-                anywhere("Compact " + compact.endpoint().host(), Part.COMPACT);
-            case Action.Defragment one -> anywhere("Defragment " + where(plan, one.member()), Part.DEFRAGMENT);
-            case Action.Fence on -> at(on, "Stop " + program(on.unit()), Part.STOP);
+                withoutHost("Compact " + compact.endpoint().host(), StepRole.COMPACT);
+            case Action.Defragment one ->
+                withoutHost("Defragment " + hostOfMember(plan, one.member()), StepRole.DEFRAGMENT);
+            case Action.Fence on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
             case Action.StopMember on
             when step.before() instanceof RestartCheck.ComesBack ->
-                at(on, "Stop " + program(on.unit()) + " if it will come back", Part.STOP);
-            case Action.StopMember on -> at(on, "Stop " + program(on.unit()), Part.STOP);
-            case Action.Disable on -> at(on, "Disable at boot", Part.STOP);
-            case Action.SetAside on -> at(on, "Move its data aside", Part.STOP);
-            case Action.MoveManifest on -> at(on, "Move a manifest", Part.STOP);
-            case Action.CopyData on -> at(on, "Copy its data", Part.BACK_UP);
-            case Action.BackUpData on -> at(on, "Back up its v2 data", Part.BACK_UP);
-            case Action.Mount on -> at(on, "Mount " + on.directory(), Part.REPAIR);
-            case Action.ChangeOwner on -> at(on, "Give its data to " + on.owner(), Part.REPAIR);
-            case Action.RenewWithKubeadm on -> at(on, "Run kubeadm", Part.RENEW);
-            case Action.RenewWithCommand on -> at(on, "Run the command", Part.RENEW);
-            case Action.DiscardCertificates on -> at(on, "Remove the new files", Part.RENEW);
-            case Action.InstallCertificates on -> at(on, "Put them in place", Part.RENEW);
-            case Action.RestoreCertificates on -> at(on, "Put the old files back", Part.RENEW);
-            case Action.PutBack on -> at(on, "Put its data back", Part.PREPARE);
-            case Action.WriteDropIn on -> at(on, "Write its settings", Part.PREPARE);
-            case Action.WriteSettings on -> at(on, "Write its settings", Part.PREPARE);
-            case Action.UnmaskAndReload on -> at(on, "Unmask", Part.PREPARE);
-            case Action.Enable on -> at(on, "Enable at boot", Part.PREPARE);
-            case Action.Start on -> at(on, "Start", Part.START);
-            case Action.UnmaskAndStart on -> at(on, "Start", Part.START);
+                onHost(on, "Stop " + programName(on.unit()) + " if it will come back", StepRole.STOP);
+            case Action.StopMember on -> onHost(on, "Stop " + programName(on.unit()), StepRole.STOP);
+            case Action.Disable on -> onHost(on, "Disable at boot", StepRole.STOP);
+            case Action.SetAside on -> onHost(on, "Move its data aside", StepRole.STOP);
+            case Action.MoveManifest on -> onHost(on, "Move a manifest", StepRole.STOP);
+            case Action.CopyData on -> onHost(on, "Copy its data", StepRole.BACK_UP);
+            case Action.BackUpData on -> onHost(on, "Back up its v2 data", StepRole.BACK_UP);
+            case Action.Mount on -> onHost(on, "Mount " + on.directory(), StepRole.REPAIR);
+            case Action.ChangeOwner on -> onHost(on, "Give its data to " + on.owner(), StepRole.REPAIR);
+            case Action.RenewWithKubeadm on -> onHost(on, "Run kubeadm", StepRole.RENEW);
+            case Action.RenewWithCommand on -> onHost(on, "Run the command", StepRole.RENEW);
+            case Action.DiscardCertificates on -> onHost(on, "Remove the new files", StepRole.RENEW);
+            case Action.InstallCertificates on -> onHost(on, "Put them in place", StepRole.RENEW);
+            case Action.RestoreCertificates on -> onHost(on, "Put the old files back", StepRole.RENEW);
+            case Action.PutBack on -> onHost(on, "Put its data back", StepRole.PREPARE);
+            case Action.WriteDropIn on -> onHost(on, "Write its settings", StepRole.PREPARE);
+            case Action.WriteSettings on -> onHost(on, "Write its settings", StepRole.PREPARE);
+            case Action.UnmaskAndReload on -> onHost(on, "Unmask", StepRole.PREPARE);
+            case Action.Enable on -> onHost(on, "Enable at boot", StepRole.PREPARE);
+            case Action.Start on -> onHost(on, "Start", StepRole.START);
+            case Action.UnmaskAndStart on -> onHost(on, "Start", StepRole.START);
             case Action.StartDependents on ->
-                at(on, on.units().isEmpty() ? "Leave dependent units stopped" : "Start dependent units", Part.TIDY);
-            case Action.CommitLog on -> at(on, "Commit its whole log", Part.ALONE);
-            case Action.StartAlone on -> at(on, "Start as the only member", Part.ALONE);
-            case Action.SendSnapshot on -> at(on, "Upload the snapshot", Part.RESTORE);
+                onHost(
+                        on,
+                        on.units().isEmpty() ? "Leave dependent units stopped" : "Start dependent units",
+                        StepRole.TIDY);
+            case Action.CommitLog on -> onHost(on, "Commit its whole log", StepRole.ALONE);
+            case Action.StartAlone on -> onHost(on, "Start as the only member", StepRole.ALONE);
+            case Action.SendSnapshot on -> onHost(on, "Upload the snapshot", StepRole.RESTORE);
             case Action.RestoreData on ->
-                at(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", Part.RESTORE);
-            case Action.RemoveDropIn on -> at(on, REMOVE_SETTINGS, Part.TIDY);
-            case Action.RemoveSettings on -> at(on, REMOVE_SETTINGS, Part.TIDY);
-            case Action.Reload on -> at(on, endsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", Part.TIDY);
+                onHost(on, on.fromAside().isPresent() ? "Restore its database" : "Restore it", StepRole.RESTORE);
+            case Action.RemoveDropIn on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
+            case Action.RemoveSettings on -> onHost(on, REMOVE_SETTINGS, StepRole.TIDY);
+            case Action.Reload on ->
+                onHost(on, endsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", StepRole.TIDY);
         };
     }
 
     /// A read-only step is named after its check. One that is not listed here keeps its title.
-    private static StepLabel look(Plan plan, int number) {
+    private static StepLabel labelReadOnlyStep(Plan plan, int number) {
         var step = plan.step(number);
         return switch (step.after()) {
-            case ClusterCheck.CaughtUp _, RestartCheck.Steady _ -> anywhere("Catch up", Part.LOOK);
-            case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> anywhere("Check health", Part.LOOK);
-            case ClusterCheck.StandsAlone _ -> anywhere("Check that it is alone", Part.LOOK);
-            case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> anywhere("Try a write", Part.LOOK);
-            case DataCheck.SameData _ -> anywhere("Compare all members' data", Part.LOOK);
-            case HostCheck.RestartsFromLog check -> at(check.host().value(), "Check the next restart", Part.LOOK);
-            case CertificateCheck.NewFilesFit check -> at(check.host().value(), "Check the new files", Part.RENEW);
-            case CertificateCheck.ReplacedFit check -> at(check.host().value(), "Check its files", Part.RENEW);
+            case ClusterCheck.CaughtUp _, RestartCheck.Steady _ -> withoutHost("Catch up", StepRole.LOOK);
+            case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> withoutHost("Check health", StepRole.LOOK);
+            case ClusterCheck.StandsAlone _ -> withoutHost("Check that it is alone", StepRole.LOOK);
+            case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> withoutHost("Try a write", StepRole.LOOK);
+            case DataCheck.SameData _ -> withoutHost("Compare all members' data", StepRole.LOOK);
+            case HostCheck.RestartsFromLog check ->
+                onHost(check.host().value(), "Check the next restart", StepRole.LOOK);
+            case CertificateCheck.NewFilesFit check ->
+                onHost(check.host().value(), "Check the new files", StepRole.RENEW);
+            case CertificateCheck.ReplacedFit check -> onHost(check.host().value(), "Check its files", StepRole.RENEW);
             case CertificateCheck.Served check ->
-                at(
+                onHost(
                         check.host().value(),
                         "Try new connections",
-                        endsRenewal(plan, number, check) ? Part.RENEW : Part.LOOK);
-            default -> anywhere(step.title(), Part.LOOK);
+                        endsRenewal(plan, number, check) ? StepRole.RENEW : StepRole.LOOK);
+            default -> withoutHost(step.title(), StepRole.LOOK);
         };
     }
 
-    private static boolean ledAtFirst(Plan plan, MemberId member) {
+    private static boolean wasInitialLeader(Plan plan, MemberId member) {
         return member.hex().equals(plan.fingerprint().facts().get("leader"));
     }
 
     private static boolean endsRenewal(Plan plan, int number, CertificateCheck.Served check) {
         var before = of(plan, number - 1);
-        return before.part() == Part.RENEW
+        return before.part() == StepRole.RENEW
                 && before.host().equals(Optional.of(check.host().value()));
     }
 
@@ -141,11 +150,11 @@ record StepLabel(String words, Part part, Optional<String> host) {
     }
 
     /// Stopping kubelet hits more than etcd, so it must not be called etcd.
-    private static String program(String unit) {
+    private static String programName(String unit) {
         return Container.isKubelet(unit) ? "kubelet and etcd" : "etcd";
     }
 
-    private static String where(Plan plan, MemberId member) {
+    private static String hostOfMember(Plan plan, MemberId member) {
         return plan.start().seats().stream()
                 .filter(seat -> seat.id().equals(member))
                 .map(seat -> seat.peerUrl().host())
@@ -153,15 +162,15 @@ record StepLabel(String words, Part part, Optional<String> host) {
                 .orElse(member.hex());
     }
 
-    private static StepLabel anywhere(String words, Part part) {
-        return new StepLabel(words, part, Optional.empty());
+    private static StepLabel withoutHost(String words, StepRole stepRole) {
+        return new StepLabel(words, stepRole, Optional.empty());
     }
 
-    private static StepLabel at(Action.OnHost action, String words, Part part) {
-        return at(action.host().value(), words, part);
+    private static StepLabel onHost(Action.OnHost action, String words, StepRole stepRole) {
+        return onHost(action.host().value(), words, stepRole);
     }
 
-    private static StepLabel at(String host, String words, Part part) {
-        return new StepLabel(words, part, Optional.of(host));
+    private static StepLabel onHost(String host, String words, StepRole stepRole) {
+        return new StepLabel(words, stepRole, Optional.of(host));
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.core.picture;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.layout.Headline;
-import dev.quorate.core.layout.Phase;
+import dev.quorate.core.layout.CardHeadline;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.picture.Lane.Stretch;
 import dev.quorate.core.run.Entry;
 import java.time.Duration;
@@ -104,8 +104,13 @@ public final class QuorumPicture {
         var title = Glyphs.title();
         var progress = story.progress();
         var room = WIDTH - 2 * MARGIN;
-        canvas.text(MARGIN, MARGIN, title.within(Headline.capital(story.plan().title()), room), title, INK);
-        var about = Headline.capital(progress.word()) + " after "
+        canvas.text(
+                MARGIN,
+                MARGIN,
+                title.within(CardHeadline.capitalize(story.plan().title()), room),
+                title,
+                INK);
+        var about = CardHeadline.capitalize(progress.word()) + " after "
                 + Amounts.roughly(Duration.between(axis.from(), progress.updated())) + ", begun "
                 + Utc.clock(axis.from());
         canvas.text(MARGIN, MARGIN + title.height() + 6, text.within(about, room), text, FAINT);
@@ -138,12 +143,12 @@ public final class QuorumPicture {
 
     /// A step lasts from the verification of the one before to its own.
     private Lane phases() {
-        var phases = Phase.of(story.plan());
+        var phases = PlanPhase.of(story.plan());
         var stretches = new ArrayList<Stretch>();
         for (var at = 1; at < xs.length; at++) {
             var step = story.moments().get(at).step();
             var labels = phases.stream()
-                    .filter(phase -> phase.has(step))
+                    .filter(phase -> phase.containsStep(step))
                     .findFirst()
                     .map(phase -> List.of(phase.title(), phase.name(), phase.first() + "-" + phase.last()))
                     .orElse(List.of("Undo"));

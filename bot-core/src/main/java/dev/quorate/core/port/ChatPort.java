@@ -1,6 +1,6 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Place;
@@ -41,7 +41,7 @@ public interface ChatPort {
 
     /// Shows a link to whoever spoke at this place and to nobody else, or does not show it. It never goes through the
     /// outbox. Returns what is left to tell at the place: where the link went, or why it did not. May take seconds.
-    default Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
+    default Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
         return Optional.of(new Notice.Refused(new Refusal(
                 "I sent no link.", "This chat cannot show it to you alone.", "Say `page` in another chat.")));
     }
@@ -102,7 +102,7 @@ public interface ChatPort {
         }
 
         @Override
-        public Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
+        public Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
             return here.sendPrivateLink(place, words, link);
         }
 

@@ -3,7 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Pager;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class IncidentAlerts {
     private IncidentAlerts() {}
 
     /// Of two alerts with the same labels, the one that fires is kept. `validUntil` is the end of those that fire.
-    static List<Pager.Alert> of(List<Incident> incidents, Optional<PageAddress> page, Instant validUntil) {
+    static List<Pager.Alert> of(List<Incident> incidents, Optional<WebPageAddress> page, Instant validUntil) {
         var byLabels = new LinkedHashMap<Map<String, String>, Pager.Alert>();
         incidents.stream()
                 .flatMap(incident -> of(incident, page, validUntil).stream())
@@ -41,7 +41,7 @@ public final class IncidentAlerts {
     }
 
     /// A call from before the incident returned is resolved: the return itself calls nobody.
-    private static List<Pager.Alert> of(Incident incident, Optional<PageAddress> page, Instant validUntil) {
+    private static List<Pager.Alert> of(Incident incident, Optional<WebPageAddress> page, Instant validUntil) {
         var calls = incident.eventsOf(IncidentEvent.Called.class);
         if (calls.isEmpty()) {
             return List.of();
@@ -49,7 +49,7 @@ public final class IncidentAlerts {
         var firstFiring = calls.size() - (incident.isOpen() ? incident.calls().size() : 0);
         var ends = incident.eventsOf(IncidentEvent.Closed.class);
         var link = page.map(
-                address -> address.ofCluster(incident.opened().cluster()).url());
+                address -> address.linkToCluster(incident.opened().cluster()).url());
         var annotations = annotations(incident, link);
         var alerts = new ArrayList<Pager.Alert>();
         for (var index = Math.max(0, calls.size() - MOST_CALLS); index < calls.size(); index++) {

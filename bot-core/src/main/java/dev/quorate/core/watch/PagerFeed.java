@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Pager;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,12 +31,12 @@ final class PagerFeed {
     record Status(Optional<String> failure, boolean hasAlerts) {}
 
     private final Pager pager;
-    private final Optional<PageAddress> webPage;
+    private final Optional<WebPageAddress> webPage;
     private final Watch.Common common;
     private Set<Pager.Alert> resolved = Set.of();
     private volatile Optional<Status> status = Optional.empty();
 
-    PagerFeed(Pager pager, Optional<PageAddress> webPage, Watch.Common common) {
+    PagerFeed(Pager pager, Optional<WebPageAddress> webPage, Watch.Common common) {
         this.pager = pager;
         this.webPage = webPage;
         this.common = common;

@@ -1,6 +1,6 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.DeadMansSwitch;
 import dev.quorate.core.port.Pager;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Optional;
 ///
 /// - `pagers`: each gets every alert, as the members of an Alertmanager cluster expect
 /// - `webPage`: where an alert links to
-public record Paging(List<Pager> pagers, Optional<PageAddress> webPage, Optional<DeadMansSwitch> heartbeat) {
+public record Paging(List<Pager> pagers, Optional<WebPageAddress> webPage, Optional<DeadMansSwitch> heartbeat) {
 
     public static final Paging OFF = new Paging(List.of(), Optional.empty(), Optional.empty());
 

@@ -2,10 +2,10 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.GapMarker;
@@ -46,11 +46,11 @@ public final class PlainRendering implements ChatRenderer<String> {
     public RenderedNotice<String> renderNotice(Notice notice) {
         if (notice.text().equals(NEEDS_A_FILE)) {
             return new RenderedNotice<>(
-                    renderText(NEEDS_A_FILE), Optional.of(new Document("answer.txt", "All", "all of it")));
+                    renderText(NEEDS_A_FILE), Optional.of(new TextAttachment("answer.txt", "All", "all of it")));
         }
         return notice instanceof Notice.PlanPreviewed
                 ? new RenderedNotice<>(
-                        renderText("preview"), Optional.of(new Document("plan.txt", "The plan", "all of it")))
+                        renderText("preview"), Optional.of(new TextAttachment("plan.txt", "The plan", "all of it")))
                 : new RenderedNotice<>(renderText(notice.text()), Optional.empty());
     }
 
@@ -92,12 +92,12 @@ public final class PlainRendering implements ChatRenderer<String> {
         var run = journals.getFirst().about().run();
         return new RenderedNotice<>(
                 renderText("late " + journals.size() + " journals"),
-                Optional.of(new Document(run + "-late.log", "Late", text.toString())));
+                Optional.of(new TextAttachment(run + "-late.log", "Late", text.toString())));
     }
 
     @Override
-    public Document describeLogFile(Notice.HostLines about, long lines, String sha256) {
-        return new Document(about.run() + "-" + about.mark().step() + ".log", "Log", "# " + lines + " " + sha256);
+    public TextAttachment describeLogFile(Notice.HostLines about, long lines, String sha256) {
+        return new TextAttachment(about.run() + "-" + about.mark().step() + ".log", "Log", "# " + lines + " " + sha256);
     }
 
     @Override
@@ -116,12 +116,12 @@ public final class PlainRendering implements ChatRenderer<String> {
     }
 
     @Override
-    public String renderText(String text, Sheet.Link link) {
+    public String renderText(String text, MessageLayout.Link link) {
         return text + " " + link.url();
     }
 
     @Override
     public String renderText(Line line) {
-        return line.plain();
+        return line.toPlainText();
     }
 }

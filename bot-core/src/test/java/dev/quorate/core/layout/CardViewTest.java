@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class CardViewTest {
-    private static final CardView.Space SMALL = new CardView.Space(3_000, 3_000, Line::length);
+    private static final CardView.SizeLimits SMALL = new CardView.SizeLimits(3_000, 3_000, Line::length);
 
     @Test
     void a_waiting_card_has_the_decision_first_and_then_every_step_in_phases() {
@@ -25,7 +25,7 @@ final class CardViewTest {
                                 "Cause: Its data directory is empty.",
                                 "Milder cure: `restart member 10.0.1.2`",
                                 "WARNING: it is old")));
-        assertThat(CardView.whole(Scenes.waiting((Plan) plan, Scenes.ONE)).text())
+        assertThat(CardView.unabridged(Scenes.waiting((Plan) plan, Scenes.ONE)).toPlainText())
                 .isEqualTo("""
                     Replace member 10.0.1.2 in prod-eu   Needs 1 approval, until 02:26:40 UTC
                     Milder cure  `restart member 10.0.1.2`
@@ -51,11 +51,11 @@ final class CardViewTest {
 
     @Test
     void a_recovery_says_first_what_is_lost() {
-        assertThat(CardView.whole(Scenes.waiting(Scenes.disaster(), Scenes.TWO))
+        assertThat(CardView.unabridged(Scenes.waiting(Scenes.disaster(), Scenes.TWO))
                         .facts()
                         .getFirst()
-                        .line()
-                        .plain())
+                        .toLine()
+                        .toPlainText())
                 .isEqualTo("Data loss: Writes that never reached 10.0.1.1 will be lost. That includes acknowledged"
                         + " writes.");
     }
@@ -64,7 +64,7 @@ final class CardViewTest {
     void writes_that_only_the_leaving_member_has_are_a_loss() {
         var plan = Scenes.replace().noting(List.of(Remark.about("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more.")));
 
-        assertThat(CardView.whole(Scenes.waiting(plan, Scenes.ONE)).text())
+        assertThat(CardView.unabridged(Scenes.waiting(plan, Scenes.ONE)).toPlainText())
                 .contains("Data loss  Writes that only 10.0.1.2 has will be missing from the cluster.")
                 .doesNotContain("keeps its data", "I stop the members");
     }
@@ -76,8 +76,8 @@ final class CardViewTest {
     }
 
     private static String abortedAfter(int step) {
-        return CardView.whole(Scenes.running(Scenes.disaster(), RunState.FAILED, Mark.back(step), step, ""))
-                .text();
+        return CardView.unabridged(Scenes.running(Scenes.disaster(), RunState.FAILED, Mark.back(step), step, ""))
+                .toPlainText();
     }
 
     @Test
@@ -95,7 +95,7 @@ final class CardViewTest {
                 card.evidenceAge(),
                 card.via(),
                 new Card.Now(Optional.of(new Quorum(2, 2)), false, ""));
-        assertThat(CardView.whole(seen).text())
+        assertThat(CardView.unabridged(seen).toPlainText())
                 .containsSubsequence(
                         "🟩🟩🟩🟩🟩⬜⬜⬜⬜⬜ Phase 3 of 4: Rejoin 10.0.1.2",
                         "🟢🟡🟢 2 of 2 up, can lose 0; 1 learner",
@@ -110,8 +110,8 @@ final class CardViewTest {
             var cause = "disk ".repeat(words) + "end.";
             var view = CardView.of(
                     Scenes.waiting(Scenes.replace().remarking(List.of("Cause: " + cause)), Scenes.ONE), SMALL);
-            assertThat(view.text().contains(cause)).as("%s words", words).isEqualTo(view.showsAll());
-            assertThat(Line.characters(view.top()) + Line.characters(view.bottom()))
+            assertThat(view.toPlainText().contains(cause)).as("%s words", words).isEqualTo(view.showsAll());
+            assertThat(Line.countCharacters(view.summaryLines()) + Line.countCharacters(view.detailLines()))
                     .isLessThanOrEqualTo(SMALL.all());
         }
     }
@@ -126,7 +126,10 @@ final class CardViewTest {
                 0,
                 List.of(),
                 "alice withdrew the plan.");
-        assertThat(List.of(CardView.whole(card).text(), Headline.brief(card), new Notice.CardShown(card).text()))
+        assertThat(List.of(
+                        CardView.unabridged(card).toPlainText(),
+                        CardHeadline.notificationText(card),
+                        new Notice.CardShown(card).text()))
                 .allSatisfy(text ->
                         assertThat(text).containsIgnoringCase("withdrawn").doesNotContainIgnoringCase("denied"));
     }

@@ -16,10 +16,10 @@ final class NoticeLayoutTest {
 
     @Test
     void a_command_is_never_cut_in_the_middle() {
-        var line = Line.of("").andMarked("To make room, type `" + COMMAND + "` on 10.0.1.2 and ask again.");
+        var line = Line.of("").andWithBackticks("To make room, type `" + COMMAND + "` on 10.0.1.2 and ask again.");
 
         assertThat(IntStream.range(7, line.length())
-                        .mapToObj(most -> line.within(most).plain()))
+                        .mapToObj(most -> line.truncate(most).toPlainText()))
                 .allMatch(text -> text.contains(COMMAND) || !text.contains("rm"))
                 .anyMatch(text -> text.contains(COMMAND));
     }
@@ -29,12 +29,14 @@ final class NoticeLayoutTest {
         var text = "failed: " + "A host is held down. ".repeat(60) + "Type `" + COMMAND + "`.";
         var end = new Notice.RunChanged(Scenes.RUN, "7f3a91c2", RunState.FAILED, text);
 
-        assertThat(NoticeLayout.of(end, new Budget(2_000, 900, 900))
+        assertThat(NoticeLayout.of(end, new MessageSizeLimits(2_000, 900, 900))
                         .file()
                         .orElseThrow()
                         .text())
                 .contains(COMMAND);
-        assertThat(NoticeLayout.of(end, new Budget(8_000, 2_500, 900)).file()).isEmpty();
+        assertThat(NoticeLayout.of(end, new MessageSizeLimits(8_000, 2_500, 900))
+                        .file())
+                .isEmpty();
     }
 
     @Test
@@ -43,13 +45,14 @@ final class NoticeLayoutTest {
         var answer =
                 new Notice.Answered("asked because it died at 01:00:00 UTC\nseen 02:11:40 UTC\n  healthy  10.0.1.1");
 
-        var sheet = NoticeLayout.of(new Notice.Timed(answer, List.of(seen)), new Budget(2_000, 900, 900));
+        var messageLayout =
+                NoticeLayout.of(new Notice.Timed(answer, List.of(seen)), new MessageSizeLimits(2_000, 900, 900));
 
-        assertThat(sheet.lines())
+        assertThat(messageLayout.lines())
                 .containsExactly(
                         Line.of("asked because it died at 01:00:00 UTC"),
                         Line.of("seen ").andTime(seen));
-        assertThat(sheet.columns()).containsExactly(Line.of("  healthy  10.0.1.1"));
+        assertThat(messageLayout.columns()).containsExactly(Line.of("  healthy  10.0.1.1"));
     }
 
     @Test
@@ -58,15 +61,16 @@ final class NoticeLayoutTest {
         var answer = new Notice.Answered(
                 "a plan that expires 02:11:40 UTC\n".repeat(40).strip());
 
-        var sheet = NoticeLayout.of(new Notice.Timed(answer, List.of(seen)), new Budget(2_000, 900, 900));
+        var messageLayout =
+                NoticeLayout.of(new Notice.Timed(answer, List.of(seen)), new MessageSizeLimits(2_000, 900, 900));
 
-        assertThat(Line.characters(sheet.lines())).isBetween(850, 900);
-        assertThat(sheet.text()).hasSize(40);
+        assertThat(Line.countCharacters(messageLayout.lines())).isBetween(850, 900);
+        assertThat(messageLayout.notificationLines()).hasSize(40);
     }
 
     @Test
     void the_card_of_a_plan_that_ended_without_a_vote_against_it_says_withdrawn() {
-        assertThat(Headline.state(
+        assertThat(CardHeadline.describeState(
                         Scenes.card(Scenes.replace(), Scenes.ONE, RunState.DENIED, Mark.forward(1), 0, List.of(), "")))
                 .isEqualTo("Withdrawn");
     }
@@ -79,9 +83,9 @@ final class NoticeLayoutTest {
                     List.of("Starting etcd2.service, attempt " + attempt, "Main process exited, status=1/FAILURE"));
         }
 
-        assertThat(HostOutput.excerpt(Scenes.about(8), lines, new Budget(8_000, 2_500, 5_200))
+        assertThat(HostOutputLayout.excerpt(Scenes.about(8), lines, new MessageSizeLimits(8_000, 2_500, 5_200))
                         .columns())
-                .extracting(Line::plain)
+                .extracting(Line::toPlainText)
                 .containsExactly(
                         "| Main process exited, status=1/FAILURE (and more like it)",
                         "| Starting etcd2.service, attempt 9 (and more like it)");

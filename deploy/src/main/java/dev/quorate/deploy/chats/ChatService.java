@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -49,7 +49,7 @@ public interface ChatService {
             BiFunction<String, Request, List<String>> approvers,
             Function<Progress, Url> via,
             Clock clock,
-            Optional<PageAddress> page) {
+            Optional<WebPageAddress> page) {
         RemoteChat.Dependencies of(String chat) {
             return new RemoteChat.Dependencies(store, request -> approvers.apply(chat, request), via, clock, page);
         }

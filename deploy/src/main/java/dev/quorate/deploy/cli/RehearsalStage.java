@@ -7,7 +7,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -76,7 +76,7 @@ final class RehearsalStage implements AutoCloseable {
                         clock),
                 new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, EVERY));
         listener = listenOnLoopback();
-        var address = listener.map(open -> new PageAddress("http://127.0.0.1:" + open.port()));
+        var address = listener.map(open -> new WebPageAddress("http://127.0.0.1:" + open.port()));
         site = address.map(at -> new Site(
                 new Site.Settings(at, people, List.of(inventory), Optional.empty()),
                 new Site.Sources(engine.watch(), store.journal(), new PageTexts(store), new Redaction(), clock),

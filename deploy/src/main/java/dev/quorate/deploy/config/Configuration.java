@@ -1,7 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.ApprovalPolicy;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.watch.WatchSettings;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record Configuration(
     }
 
     /// Empty if there is no web page.
-    public Optional<PageAddress> page() {
+    public Optional<WebPageAddress> page() {
         return http.flatMap(HttpSettings::page);
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.page.ProxyLogin;
 import java.net.Inet6Address;
@@ -14,12 +14,12 @@ import java.util.Optional;
 public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional<ProxyLogin> proxy, HttpTokens tokens) {
 
     /// Beyond loopback there is no page without `url`: its logins must not cross a network in plain HTTP.
-    public Optional<PageAddress> page() {
+    public Optional<WebPageAddress> page() {
         var own = listen.getAddress() instanceof Inet6Address ? "localhost:" + listen.getPort() : words();
         return url.map(URI::toString)
                 .or(() -> Optional.of("http://" + own)
                         .filter(_ -> listen.getAddress().isLoopbackAddress()))
-                .map(PageAddress::new);
+                .map(WebPageAddress::new);
     }
 
     public OwnNames names() {

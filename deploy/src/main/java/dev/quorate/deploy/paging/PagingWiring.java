@@ -1,6 +1,6 @@
 package dev.quorate.deploy.paging;
 
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.watch.Paging;
@@ -65,7 +65,7 @@ public final class PagingWiring implements AutoCloseable {
         return heartbeat;
     }
 
-    public Paging paging(Optional<PageAddress> webPage) {
+    public Paging paging(Optional<WebPageAddress> webPage) {
         return new Paging(List.copyOf(alertmanagers), webPage, heartbeat.map(url -> url));
     }
 

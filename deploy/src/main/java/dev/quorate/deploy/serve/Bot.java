@@ -7,7 +7,7 @@ import dev.quorate.core.delivery.StandbyRelay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.Blocked;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
@@ -186,7 +186,7 @@ final class Bot {
         return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latest, heartbeat);
     }
 
-    private Site site(PageAddress address) {
+    private Site site(WebPageAddress address) {
         var clusters = configuration.clusters().stream()
                 .map(ClusterSettings::inventory)
                 .toList();

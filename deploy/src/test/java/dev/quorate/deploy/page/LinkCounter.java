@@ -1,6 +1,6 @@
 package dev.quorate.deploy.page;
 
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.People;
 import java.util.List;
@@ -12,7 +12,7 @@ public final class LinkCounter implements Entrance {
 
     public static final String SECRET = "0123456789abcdef0123456789abcdef01234567";
     public static final String LINK = "https://quorate.example.com/login?ticket=" + SECRET;
-    public static final Optional<PageAddress> PAGE = Optional.of(new PageAddress("https://quorate.example.com"));
+    public static final Optional<WebPageAddress> PAGE = Optional.of(new WebPageAddress("https://quorate.example.com"));
 
     /// Each is an account and a room.
     public final List<String> given = new CopyOnWriteArrayList<>();

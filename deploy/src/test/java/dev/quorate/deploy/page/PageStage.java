@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Detail;
@@ -128,7 +128,7 @@ final class PageStage implements Board, AutoCloseable {
         var redaction = new Redaction();
         redaction.learn(List.of(SECRET));
         var site = new Site(
-                new Site.Settings(new PageAddress(url), people, List.copyOf(inventories.values()), proxy),
+                new Site.Settings(new WebPageAddress(url), people, List.copyOf(inventories.values()), proxy),
                 new Site.Sources(this, store.journal(), new PageTexts(store), redaction, clock),
                 sessions);
         entrance = site.entrance();

@@ -28,10 +28,11 @@ final class DeniedBeforeTest {
         try (var bot = ConfiguredBot.start(folder, "{}")) {
             var plan = denied(bot, "bob", "peak `traffic`");
 
-            var card = CardView.whole(bot.card("alice", "ask again " + plan));
+            var card = CardView.unabridged(bot.card("alice", "ask again " + plan));
 
-            assertThat(card.facts().getFirst().line().plain()).contains("bob denied plan " + plan, "peak 'traffic'");
-            assertThat(card.text()).containsOnlyOnce("peak");
+            assertThat(card.facts().getFirst().toLine().toPlainText())
+                    .contains("bob denied plan " + plan, "peak 'traffic'");
+            assertThat(card.toPlainText()).containsOnlyOnce("peak");
             assertThat(bot.reply("carol", "brief").text()).contains("denied before: bob denied plan " + plan);
         }
     }

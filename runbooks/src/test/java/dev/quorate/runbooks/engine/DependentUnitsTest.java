@@ -159,7 +159,7 @@ class DependentUnitsTest {
     private String card(String ask) throws InterruptedException {
         var reply = bot.reply("alice", "preview " + ask);
         assertThat(reply).as(reply.text()).isInstanceOf(Notice.PlanPreviewed.class);
-        return CardView.whole(((Notice.PlanPreviewed) reply).card()).text();
+        return CardView.unabridged(((Notice.PlanPreviewed) reply).card()).toPlainText();
     }
 
     private void stopsAt(String action, String ask) throws InterruptedException {

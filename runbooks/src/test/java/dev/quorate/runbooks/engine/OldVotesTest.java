@@ -50,7 +50,7 @@ final class OldVotesTest {
 
             var shown = room.await(
                     entry -> entry.notice() instanceof Notice.CardShown(var card) && card.state() == RunState.VOID);
-            assertThat(CardView.whole(((Notice.CardShown) shown).card()).text())
+            assertThat(CardView.unabridged(((Notice.CardShown) shown).card()).toPlainText())
                     .contains("I cannot tell how much")
                     .doesNotContain("Nothing was changed");
         }

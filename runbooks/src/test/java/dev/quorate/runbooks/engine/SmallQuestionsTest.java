@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
-import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.NoticeLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
@@ -112,7 +112,7 @@ final class SmallQuestionsTest {
                     .withoutFile();
 
             assertThat(report.text()).contains("error 499");
-            assertThat(NoticeLayout.of(new Notice.Reported(report), new Budget(2_500, 800, 2_000))
+            assertThat(NoticeLayout.of(new Notice.Reported(report), new MessageSizeLimits(2_500, 800, 2_000))
                             .file())
                     .isEmpty();
         }

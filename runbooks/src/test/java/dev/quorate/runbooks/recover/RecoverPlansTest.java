@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
-import dev.quorate.core.layout.Phase;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -45,8 +45,8 @@ class RecoverPlansTest {
                         + " writes.");
         assertThat(PlanText.card(plan))
                 .contains("Steps 8 (start 10.0.1.1 as the only member), 13 and 29 cannot be undone.");
-        assertThat(Phase.of(plan))
-                .extracting(Phase::title)
+        assertThat(PlanPhase.of(plan))
+                .extracting(PlanPhase::title)
                 .containsExactly(
                         "Stop",
                         "Back up 10.0.1.1",

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.layout.Phase;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -60,7 +60,9 @@ class RestoreTest {
         assertThat(PlanText.card(plan).lines().skip(1))
                 .startsWith("Data loss  All writes since the snapshot (about 90 minutes old) and any v2 data will be"
                         + " lost.");
-        assertThat(Phase.of(plan)).extracting(Phase::title).containsExactly("Stop", "Restore", "Start", "Verify");
+        assertThat(PlanPhase.of(plan))
+                .extracting(PlanPhase::title)
+                .containsExactly("Stop", "Restore", "Start", "Verify");
     }
 
     /// With 3.5 the tool can make revisions jump ahead, too.

@@ -25,7 +25,7 @@ public final class PlanText {
 
     /// Returns the card as a terminal shows it.
     public static String card(Plan plan) {
-        return CardView.whole(waiting(plan)).text();
+        return CardView.unabridged(waiting(plan)).toPlainText();
     }
 
     private static Card waiting(Plan plan) {

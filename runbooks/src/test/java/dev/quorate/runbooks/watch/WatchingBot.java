@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Disk;
@@ -89,7 +89,7 @@ final class WatchingBot implements AutoCloseable {
                 .watch(new WatchSettings(onCall, true, WatchSettings.EVERY))
                 .paging(new Paging(
                         List.of(pager),
-                        Optional.of(new PageAddress("https://quorate.example.com")),
+                        Optional.of(new WebPageAddress("https://quorate.example.com")),
                         Optional.of(pager)));
         bot.start();
         passes(Duration.ofMinutes(1));

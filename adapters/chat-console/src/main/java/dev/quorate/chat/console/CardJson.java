@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Phase;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
@@ -30,7 +30,7 @@ record CardJson(Card card, NoticeJson line) {
                         "",
                         0,
                         "",
-                        CardView.whole(card).asPreview().text() + "\n\n" + text))
+                        CardView.unabridged(card).asPreview().toPlainText() + "\n\n" + text))
                 .with("expires", "")
                 .with("needs", "")
                 .node();
@@ -43,11 +43,13 @@ record CardJson(Card card, NoticeJson line) {
         var choices = card.state() == RunState.WAITING
                 ? "Say: " + ApprovalDecision.approveCommand(card.request(), card.votes()) + " | deny " + brief
                         + " because ... | withdraw " + brief
-                : Choices.inWords(card).plain();
-        return (CardView.whole(card).text() + "\n\nplan " + brief + " was made from the cluster as it was at "
+                : CardButtons.asTypedCommands(card).toPlainText();
+        return (CardView.unabridged(card).toPlainText() + "\n\nplan " + brief
+                        + " was made from the cluster as it was at "
                         + Utc.clock(plan.observedAt()) + ".\n"
                         + line.page()
-                                .map(page -> "Its page: " + page.of(card.run()).url() + "\n")
+                                .map(page ->
+                                        "Its page: " + page.linkTo(card.run()).url() + "\n")
                                 .orElse("") + choices)
                 .stripTrailing();
     }
@@ -109,7 +111,7 @@ record CardJson(Card card, NoticeJson line) {
     private List<ObjectNode> steps() {
         var plan = card.request().plan();
         var forecast = plan.forecast();
-        return Phase.of(plan).stream()
+        return PlanPhase.of(plan).stream()
                 .flatMap(phase -> IntStream.rangeClosed(phase.first(), phase.last())
                         .mapToObj(number ->
                                 step(plan.step(number), forecast.row(number)).put("phase", phase.title())))

@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -43,7 +43,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
             List<String> rooms,
             AllowAs allowAs,
             UnaryOperator<String> logins,
-            Optional<PageAddress> page) {
+            Optional<WebPageAddress> page) {
         public Settings {
             rooms = List.copyOf(rooms);
         }
@@ -103,7 +103,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
 
     /// Sends the link to the one client that asked. The room and its backlog get nothing.
     @Override
-    public Optional<Notice> sendPrivateLink(Place place, String words, Sheet.Link link) {
+    public Optional<Notice> sendPrivateLink(Place place, String words, MessageLayout.Link link) {
         var asker =
                 clients.stream().filter(client -> client.began(place.thread())).findFirst();
         asker.ifPresent(client -> client.sendQueue().put(server.answer(place, words + "\n" + link.url())));

@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// Renders a notice as the JSON objects of `--json`: first the common fields in a fixed order, then those of its kind.
 /// A notice is one object, except that each line of a host's journal is its own object.
-record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
+record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
     /// Digests are shortened to their first characters, as people type them.
     private static final int BRIEF = 8;
 
@@ -76,7 +76,7 @@ record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
         var calling =
                 begins && !incident.calls().isEmpty() ? "\nCalling " + String.join(", ", incident.calls()) + "." : "";
         var link = page.filter(_ -> begins)
-                .map(address -> "\nIts page: " + address.of(incident).url())
+                .map(address -> "\nIts page: " + address.linkTo(incident).url())
                 .orElse("");
         var line = fields(
                         "incident",

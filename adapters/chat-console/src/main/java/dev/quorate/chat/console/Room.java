@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
@@ -28,7 +28,7 @@ final class Room {
     private static final int MOST_SHOWN = 1000;
 
     private final LongSupplier numbers;
-    private final Optional<PageAddress> page;
+    private final Optional<WebPageAddress> page;
     private final Deque<RoomLine> backlog = new ArrayDeque<>();
     private final SequencedMap<RunId, Open> open = new LinkedHashMap<>();
     private final SequencedSet<RunId> shown = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ final class Room {
         }
     }
 
-    Room(LongSupplier numbers, Optional<PageAddress> page) {
+    Room(LongSupplier numbers, Optional<WebPageAddress> page) {
         this.page = page;
         this.numbers = numbers;
     }

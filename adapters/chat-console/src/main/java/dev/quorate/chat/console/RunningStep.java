@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.layout.Symbols;
+import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.notice.Escaped;
 import java.util.HashMap;
 import java.util.Map;
@@ -72,8 +72,9 @@ final class RunningStep {
         var steps = plan.json().path("steps");
         var title = Escaped.text(steps.path(at.step() - 1).path("title").asText(""));
         var phase = Escaped.text(steps.path(at.step() - 1).path("phase").asText(""));
-        return Optional.of("[" + Symbols.plain(Symbols.bar(at.step() - 1, steps.size())) + "] " + phase + ", step "
-                + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s" + news());
+        return Optional.of("[" + CardSymbols.toAscii(CardSymbols.progressBar(at.step() - 1, steps.size())) + "] "
+                + phase + ", step " + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s"
+                + news());
     }
 
     /// Returns the card's text if it changed, without the plan and state at its start.

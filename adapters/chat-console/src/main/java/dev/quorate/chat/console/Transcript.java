@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.layout.Symbols;
+import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.notice.Escaped;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -81,7 +81,7 @@ final class Transcript {
 
     /// A terminal without color may have no symbols either.
     private List<String> card(ChatLine line, String text) {
-        var rows = Escaped.lines(colors.on() ? text : Symbols.plain(text));
+        var rows = Escaped.lines(colors.on() ? text : CardSymbols.toAscii(text));
         var lines = new ArrayList<>(List.of(clock(line) + colors.bold(rows.getFirst())));
         rows.stream().skip(1).map(this::row).forEach(lines::addAll);
         return lines;
@@ -93,7 +93,7 @@ final class Transcript {
         if (!row.matches()) {
             return List.of(text);
         }
-        var indent = " ".repeat(Symbols.plain(row.group(1)).length());
+        var indent = " ".repeat(CardSymbols.toAscii(row.group(1)).length());
         var between = row.group(2).contains("   ") ? "   " : " ";
         var lines = new ArrayList<>(List.of(""));
         for (var piece : row.group(2).split(between, -1)) {

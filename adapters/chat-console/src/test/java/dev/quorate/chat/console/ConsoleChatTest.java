@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
@@ -51,7 +51,7 @@ final class ConsoleChatTest {
     @Test
     void a_private_link_reaches_the_asker_and_neither_the_room_nor_its_backlog() throws Exception {
         fixture.on("page", (chat, place) -> {
-            var _ = chat.sendPrivateLink(place, "yours", new Sheet.Link("Open", "http://secret"));
+            var _ = chat.sendPrivateLink(place, "yours", new MessageLayout.Link("Open", "http://secret"));
             chat.tell(place, new Notice.Answered("end"));
         });
         try (var asker = fixture.rawClient().in("ops");

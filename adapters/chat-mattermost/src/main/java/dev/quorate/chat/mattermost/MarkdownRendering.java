@@ -3,13 +3,13 @@ package dev.quorate.chat.mattermost;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.SheetChatRenderer;
-import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.MessageSizeLimits;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
@@ -37,22 +37,23 @@ final class MarkdownRendering extends SheetChatRenderer<Message> {
 
     private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
-    MarkdownRendering(Optional<PageAddress> page) {
+    MarkdownRendering(Optional<WebPageAddress> page) {
         super(page);
     }
 
     @Override
     public Message renderCard(Card card) {
         var link = linkOf(card).map(to -> "\n" + markdown(to)).orElse("");
-        return new Message(card(card, view(card), Choices.inWords(card)).markdown() + link, List.of());
+        return new Message(
+                card(card, view(card), CardButtons.asTypedCommands(card)).markdown() + link, List.of());
     }
 
     private static Message card(Card card, CardView view, Line next) {
-        var top = new ArrayList<>(List.of(Line.bold(view.title()).within(200)));
-        top.addAll(view.top());
+        var top = new ArrayList<>(List.of(Line.bold(view.title()).truncate(200)));
+        top.addAll(view.summaryLines());
         var end = List.of(next, Line.of(CardFooter.of(card, false)));
         return new Message(
-                Stream.of(top, view.bottom(), end)
+                Stream.of(top, view.detailLines(), end)
                         .map(lines -> text(lines).strip())
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("\n\n")),
@@ -72,30 +73,31 @@ final class MarkdownRendering extends SheetChatRenderer<Message> {
     private static CardView view(Card card) {
         var room = LONGEST - FURNITURE;
         return CardView.of(
-                card, new CardView.Space(room, room, line -> markdown(line).length()));
+                card, new CardView.SizeLimits(room, room, line -> markdown(line).length()));
     }
 
     @Override
-    protected RenderedNotice<Message> renderSheet(Function<Budget, Sheet> within, boolean silent) {
-        var roomy = rendered(within.apply(new Budget(10_000, 2_800, 2_600)));
+    protected RenderedNotice<Message> renderSheet(Function<MessageSizeLimits, MessageLayout> within, boolean silent) {
+        var roomy = rendered(within.apply(new MessageSizeLimits(10_000, 2_800, 2_600)));
         // Markup makes a text up to five times as long, and a sheet has up to four lines.
         return roomy.message().markdown().length() < LONGEST
                 ? roomy
-                : rendered(within.apply(new Budget(2_600, 650, 2_600)));
+                : rendered(within.apply(new MessageSizeLimits(2_600, 650, 2_600)));
     }
 
-    private static RenderedNotice<Message> rendered(Sheet sheet) {
-        var columns = sheet.columns().stream()
-                .map(line -> line.plain().replace("```", "'''") + "\n")
+    private static RenderedNotice<Message> rendered(MessageLayout messageLayout) {
+        var columns = messageLayout.columns().stream()
+                .map(line -> line.toPlainText().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
-        var markdown = text(sheet.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
+        var markdown = text(messageLayout.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
         // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
-        var link = sheet.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + markdown(to));
-        var acks = sheet.buttons().stream().filter(CommandButton::isAck).toList();
+        var link = messageLayout.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + markdown(to));
+        var acks = messageLayout.buttons().stream().filter(CommandButton::isAck).toList();
         var ack = acks.stream().map(CommandButton::command).findFirst().filter(_ -> acks.size() == 1);
         var hint = ack.map(_ -> "\nA click on :" + Reactions.EMOJI + ": below says `ack`.");
         return new RenderedNotice<>(
-                new Message(markdown + hint.orElse("") + link.orElse(""), sheet.calls(), ack), sheet.file());
+                new Message(markdown + hint.orElse("") + link.orElse(""), messageLayout.calls(), ack),
+                messageLayout.file());
     }
 
     @Override
@@ -110,7 +112,7 @@ final class MarkdownRendering extends SheetChatRenderer<Message> {
         return lines.stream().map(MarkdownRendering::markdown).collect(Collectors.joining("\n"));
     }
 
-    private static String markdown(Sheet.Link link) {
+    private static String markdown(MessageLayout.Link link) {
         return "[" + link.label() + "](" + link.url() + ")";
     }
 

@@ -6,8 +6,8 @@ import dev.quorate.contract.RenderingContract;
 import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.Hostile;
-import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
 import java.util.List;
@@ -49,7 +49,7 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
     void a_message_of_the_watch_links_to_its_cluster_below_the_command() {
         var report = Report.of(List.of(Report.Row.headline("prod is degraded."), Report.Row.command("diagnose")));
         var incident = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of());
-        assertThat(new MarkdownRendering(Optional.of(new PageAddress("https://q.example")))
+        assertThat(new MarkdownRendering(Optional.of(new WebPageAddress("https://q.example")))
                         .renderNotice(incident)
                         .message()
                         .markdown())

@@ -7,7 +7,7 @@ import dev.quorate.chat.slack.cards.Modals;
 import dev.quorate.chat.slack.inbound.ClickReplies;
 import dev.quorate.chat.slack.inbound.ModalForms;
 import dev.quorate.core.delivery.PostedCards;
-import dev.quorate.core.layout.Choices;
+import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ record ClickViews(PostedCards cards) implements ModalForms, ClickReplies {
     }
 
     private static boolean isClickEnough(Card card) {
-        return CardMessage.showsAll(card) && !Choices.needsConfirmation(card);
+        return CardMessage.showsAll(card) && !CardButtons.needsConfirmation(card);
     }
 
     @Override

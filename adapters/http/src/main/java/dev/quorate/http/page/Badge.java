@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.finding.Severity;
-import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.watch.ClusterView;
 
@@ -44,6 +44,6 @@ record Badge(String tone, String label) {
             case DONE -> GOOD;
             case DENIED, EXPIRED, VOID -> IDLE;
         };
-        return new Badge(tone, run.state().over() ? run.word() : Headline.word(run.state()));
+        return new Badge(tone, run.state().over() ? run.word() : CardHeadline.stateLabel(run.state()));
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.run.RunId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// An address on our own site. Parameters without a value are left out.
 record Link(String path, Map<String, String> parameters) {
 
-    static final String CLUSTERS = PageAddress.CLUSTERS;
+    static final String CLUSTERS = WebPageAddress.CLUSTERS;
     static final String RECORD = "/record";
 
     Link {
@@ -28,7 +28,7 @@ record Link(String path, Map<String, String> parameters) {
     }
 
     static String to(RunId run) {
-        return PageAddress.RUNS + run;
+        return WebPageAddress.RUNS + run;
     }
 
     Link with(String name, Object value) {

@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -88,7 +88,7 @@ record RecordPage(
     }
 
     private static String label(RunState state) {
-        return Headline.word(state)
+        return CardHeadline.stateLabel(state)
                 + (state == RunState.FAILED ? " or aborted" : state == RunState.DENIED ? " or withdrawn" : "");
     }
 

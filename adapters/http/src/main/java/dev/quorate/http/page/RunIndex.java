@@ -3,7 +3,7 @@ package dev.quorate.http.page;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -126,7 +126,7 @@ final class RunIndex {
                 entries.getFirst().at(),
                 run.state(),
                 Badge.of(run),
-                veil.apply(Headline.capital(title)),
+                veil.apply(CardHeadline.capitalize(title)),
                 run.request().asker(),
                 approvers.collect(Collectors.joining(", ")),
                 Escaped.cut(veil.apply(reason.orElse("")), LONGEST_REASON));

@@ -1,10 +1,10 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Headline;
-import dev.quorate.core.layout.Phase;
 import dev.quorate.core.layout.PhaseRows;
+import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.PostMortem;
@@ -73,9 +73,9 @@ record RunPage(
         var told = texts.history(entries);
         var rows = new PhaseRows(card);
         var times = times(entries);
-        var view = CardView.whole(card);
+        var view = CardView.unabridged(card);
         return new RunPage(
-                Headline.capital(Headline.action(card)),
+                CardHeadline.capitalize(CardHeadline.titleWithoutCluster(card)),
                 run.run().value(),
                 run.digest().brief(),
                 Link.to(run.run()),
@@ -84,15 +84,15 @@ record RunPage(
                 Badge.of(run),
                 run.state().over(),
                 run.state().underWay()
-                        ? Headline.state(card) + "."
-                        : view.status().plain().replaceFirst("^\\W+", ""),
+                        ? CardHeadline.describeState(card) + "."
+                        : view.status().toPlainText().replaceFirst("^\\W+", ""),
                 run.standing(),
                 run.steps(),
                 run.request().asker() + ", " + Utc.day(entries.getFirst().at()),
                 hasRun && run.state().over() ? new PostMortem(run).took() : "",
                 facts(view, run),
                 hasRun ? List.of(Lanes.of(entries)) : List.of(),
-                Phase.of(plan).stream()
+                PlanPhase.of(plan).stream()
                         .map(phase -> stage(phase, plan, rows, times))
                         .toList(),
                 told.reversed().stream()
@@ -113,16 +113,16 @@ record RunPage(
         return facts;
     }
 
-    private static Stage stage(Phase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
+    private static Stage stage(PlanPhase phase, Plan plan, PhaseRows statuses, Map<Integer, Duration> times) {
         var rows = IntStream.rangeClosed(phase.first(), phase.last())
                 .mapToObj(number -> new StepRow(
                         number,
                         plan.step(number).title(),
-                        badge(statuses.status(number)),
+                        badge(statuses.statusOfStep(number)),
                         Optional.ofNullable(times.get(number))
                                 .map(time -> String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0))
                                 .orElse(""),
-                        statuses.isFinal(number)))
+                        statuses.isIrreversible(number)))
                 .toList();
         var tones = rows.stream().map(row -> row.badge().tone()).toList();
         var tone = Stream.of(Badge.BAD, Badge.BUSY, Badge.WARN, Badge.IDLE)
@@ -131,7 +131,7 @@ record RunPage(
         return new Stage(phase.title(), tone.orElse(Badge.GOOD), rows);
     }
 
-    private static Badge badge(PhaseRows.Status status) {
+    private static Badge badge(PhaseRows.StepStatus status) {
         var tone = switch (status) {
             case DONE -> Badge.GOOD;
             case NOW, UNDOING -> Badge.BUSY;
@@ -139,7 +139,7 @@ record RunPage(
             case HALTED, FAILED -> Badge.BAD;
             case PENDING, NOT_RUN -> Badge.IDLE;
         };
-        return new Badge(tone, status == PhaseRows.Status.DONE ? "" : status.words());
+        return new Badge(tone, status == PhaseRows.StepStatus.DONE ? "" : status.label());
     }
 
     /// Measures each step from its last start until it was verified.

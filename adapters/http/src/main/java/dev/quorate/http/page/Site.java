@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.layout.Headline;
-import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.CardHeadline;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.FormData;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Entrance;
@@ -44,7 +44,8 @@ public final class Site {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
 
     /// What the configuration says.
-    public record Settings(PageAddress address, People people, List<Inventory> clusters, Optional<ProxyLogin> proxy) {
+    public record Settings(
+            WebPageAddress address, People people, List<Inventory> clusters, Optional<ProxyLogin> proxy) {
         public Settings {
             clusters = List.copyOf(clusters);
         }
@@ -87,7 +88,7 @@ public final class Site {
                 .files()
                 .get("/", inside(this::overview))
                 .get(Link.CLUSTERS + "*", inside(this::cluster))
-                .get(PageAddress.RUNS + "*", inside(this::run))
+                .get(WebPageAddress.RUNS + "*", inside(this::run))
                 .get(Link.RECORD, inside(this::record))
                 .get(RecordPage.CSV, inside(this::csv))
                 .get(Gate.LOGIN, named(this::welcome))
@@ -103,7 +104,7 @@ public final class Site {
                 call,
                 "This bot is not the active one",
                 "It is starting, reloading or on standby. Only the active bot shows the clusters.");
-        return Stream.of("/", Link.CLUSTERS + "*", PageAddress.RUNS + "*", Link.RECORD, RecordPage.CSV, Gate.LOGIN)
+        return Stream.of("/", Link.CLUSTERS + "*", WebPageAddress.RUNS + "*", Link.RECORD, RecordPage.CSV, Gate.LOGIN)
                 .map(path -> Routes.NONE.get(path, away))
                 .reduce(templates.files().post(Gate.LOGIN, away), Routes::and);
     }
@@ -228,7 +229,7 @@ public final class Site {
             case "html" -> download(file + ".html", "text/html", sources.texts().html(entries, veil));
             default -> {
                 var page = RunPage.of(entries, cluster, sources.texts(), veil);
-                var frame = frameFor(Headline.capital(page.badge().label()) + ": " + page.title(), viewer);
+                var frame = frameFor(CardHeadline.capitalize(page.badge().label()) + ": " + page.title(), viewer);
                 yield templates.render(
                         200, "run", page.over() ? frame : frame.live(RUN, Link.to(page.href()), call), page);
             }

@@ -1,8 +1,8 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.layout.CardSymbols;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Symbols;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,16 +15,16 @@ record Words(List<Part> parts) {
 
     /// Takes what stands between backticks as a command.
     static Words of(String text) {
-        return of(Line.of("").andMarked(text.replace('\n', ' ')));
+        return of(Line.of("").andWithBackticks(text.replace('\n', ' ')));
     }
 
     /// Leaves out the symbols of a chat, because the page draws its own.
     static Words of(Line line) {
-        var veiled = Veil.withoutVariables(line.plain());
-        return new Words((veiled.equals(line.plain()) ? line : Line.of(veiled))
+        var veiled = Veil.withoutVariables(line.toPlainText());
+        return new Words((veiled.equals(line.toPlainText()) ? line : Line.of(veiled))
                 .spans().stream()
                         .map(span -> new Part(
-                                Symbols.plain(span.text()),
+                                CardSymbols.toAscii(span.text()),
                                 span.style() == Line.Style.CODE,
                                 span.style() == Line.Style.BOLD))
                         .toList());

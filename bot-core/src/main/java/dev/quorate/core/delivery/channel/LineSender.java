@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.layout.Document;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.Progress;
@@ -179,7 +179,7 @@ final class LineSender<M> {
 
     /// Uploads the entry's file. Returns empty if there is nothing left to wait for. All later lines wait for it, so
     /// it is given up in a chat that takes no files.
-    private Optional<Instant> uploadFile(OutboxEntry entry, Document file, Optional<String> thread) {
+    private Optional<Instant> uploadFile(OutboxEntry entry, TextAttachment file, Optional<String> thread) {
         var root = thread.or(() -> alreadySent.map(PostedMessage::id));
         var upload = new Upload(
                 chatCaller.channel(), root, file.fileName(), file.title() + " (" + entry.number() + ")", "", "");

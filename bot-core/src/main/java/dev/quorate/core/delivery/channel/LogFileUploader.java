@@ -7,8 +7,8 @@ import dev.quorate.core.delivery.chat.ConcatenatedBody;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class LogFileUploader<M> {
             Optional<M> message,
             M excerpt,
             Optional<LogFileContent> text,
-            Document document) {
+            TextAttachment document) {
         PendingHostLog first() {
             return logs.getFirst();
         }
@@ -208,13 +208,13 @@ final class LogFileUploader<M> {
             current = Optional.empty();
             return chatCaller.now();
         }
-        var document = file.document();
+        var textAttachment = file.document();
         var first = file.extent().first();
         var upload = new Upload(
                 chatCaller.channel(),
                 channelMetadata.threadRoot(file.run()),
-                document.fileName(),
-                document.title() + " (from " + first + ")",
+                textAttachment.fileName(),
+                textAttachment.title() + " (from " + first + ")",
                 "",
                 "");
         return switch (chatCaller.upload(
@@ -225,7 +225,7 @@ final class LogFileUploader<M> {
                 LOG.error(
                         "{} refused the file {}: {}. Its lines are in the record.",
                         context.dialect().name(),
-                        document.fileName(),
+                        textAttachment.fileName(),
                         no.error());
                 yield markDelivered(file, done);
             }

@@ -2,7 +2,7 @@ package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.channel.LogFileContent.Piece;
 import dev.quorate.core.layout.HostJournal;
-import dev.quorate.core.layout.HostOutput;
+import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.GapMarker;
@@ -91,8 +91,8 @@ final class PendingHostLog {
             var hidden = last.removeFirst();
             if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
-            } else if (errors.size() < MOST_REMARKS && HostOutput.isError(hidden)) {
-                errors.putIfAbsent(HostOutput.kind(hidden), hidden);
+            } else if (errors.size() < MOST_REMARKS && HostOutputLayout.isError(hidden)) {
+                errors.putIfAbsent(HostOutputLayout.similarityKey(hidden), hidden);
             }
         }
     }

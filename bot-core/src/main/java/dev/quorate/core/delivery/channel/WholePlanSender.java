@@ -8,7 +8,7 @@ import dev.quorate.core.delivery.chat.ChatRenderer;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.run.RunId;
@@ -111,15 +111,16 @@ final class WholePlanSender<M> {
     }
 
     private Optional<Instant> uploadPlan(Card card, long entry, Instant written) {
-        var document = WholePlan.document(card);
+        var textAttachment = FullPlanLayout.toAttachment(card);
         var file = new Upload(
                 chatCaller.channel(),
                 channelMetadata.threadRoot(card.run()),
-                document.fileName(),
+                textAttachment.fileName(),
                 fileTitle(card, entry),
                 "",
                 "All of plan " + shortDigest(card) + ", which its card cannot show. Read it before you approve.");
-        return switch (chatCaller.upload(file, FileBody.of(document.text()), MessageKey.of(entry, "whole"), written)) {
+        return switch (chatCaller.upload(
+                file, FileBody.of(textAttachment.text()), MessageKey.of(entry, "whole"), written)) {
             case Result.Done<String> _ -> {
                 remember(card.run(), new PlanVisibility.Sent(entry));
                 awaited.put(card.run(), chatCaller.now());
@@ -131,7 +132,7 @@ final class WholePlanSender<M> {
     }
 
     private static String fileTitle(Card card, long entry) {
-        return WholePlan.document(card).title() + " (" + entry + ")";
+        return FullPlanLayout.toAttachment(card).title() + " (" + entry + ")";
     }
 
     private static String shortDigest(Card card) {
@@ -186,7 +187,7 @@ final class WholePlanSender<M> {
 
     /// Posts the next part of the plan.
     private Optional<Instant> postNextPart(Card card, long entry, Instant written) {
-        var parts = WholePlan.parts(card, dialect.limits().longestText());
+        var parts = FullPlanLayout.splitIntoMessages(card, dialect.limits().longestText());
         var alreadySent = pages.getOrDefault(card.run(), List.of());
         var words = rendering.renderText(parts.get(alreadySent.size()));
         var key = MessageKey.of(entry, "whole " + (alreadySent.size() + 1));

@@ -1,9 +1,9 @@
 package dev.quorate.core.delivery.chat;
 
-import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public interface ChatRenderer<M> {
     /// Describes the file with the whole journal: its name, its title, and as its text the footer below the lines.
     ///
     /// - `sha256`: of everything above the footer
-    Document describeLogFile(Notice.HostLines about, long lines, String sha256);
+    TextAttachment describeLogFile(Notice.HostLines about, long lines, String sha256);
 
     /// Mentions these users, who may approve.
     M renderMention(Card card, List<String> members);
@@ -53,7 +53,7 @@ public interface ChatRenderer<M> {
     M renderText(String text);
 
     /// A sentence of our own, and a link of our own.
-    M renderText(String text, Sheet.Link link);
+    M renderText(String text, MessageLayout.Link link);
 
     /// The same for a sentence with times in it, which a chat may show in the reader's own zone.
     M renderText(Line line);

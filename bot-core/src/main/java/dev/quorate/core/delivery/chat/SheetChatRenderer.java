@@ -1,16 +1,16 @@
 package dev.quorate.core.delivery.chat;
 
-import dev.quorate.core.layout.Budget;
-import dev.quorate.core.layout.Document;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.HostJournal;
-import dev.quorate.core.layout.HostOutput;
-import dev.quorate.core.layout.LateOutput;
+import dev.quorate.core.layout.HostOutputLayout;
+import dev.quorate.core.layout.LateOutputLayout;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MentionText;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.NoticeLayout;
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
-import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.layout.TextAttachment;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.time.Instant;
@@ -20,19 +20,19 @@ import java.util.function.Function;
 
 /// A base rendering for which a chat only supplies the markup of a card and a sheet. The rest is shared.
 public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
-    private final Optional<PageAddress> page;
+    private final Optional<WebPageAddress> page;
 
     /// Cards and the watch's messages link to this page.
-    protected SheetChatRenderer(Optional<PageAddress> page) {
+    protected SheetChatRenderer(Optional<WebPageAddress> page) {
         this.page = page;
     }
 
-    protected final Optional<Sheet.Link> linkOf(Card card) {
-        return page.map(address -> address.of(card.run()));
+    protected final Optional<MessageLayout.Link> linkOf(Card card) {
+        return page.map(address -> address.linkTo(card.run()));
     }
 
     /// `silent`: the message triggers no notification, if the chat supports that.
-    protected abstract RenderedNotice<M> renderSheet(Function<Budget, Sheet> sheet, boolean silent);
+    protected abstract RenderedNotice<M> renderSheet(Function<MessageSizeLimits, MessageLayout> sheet, boolean silent);
 
     /// Renders a card that does not ask for approval.
     protected abstract M renderPreview(Card card);
@@ -40,15 +40,15 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
     @Override
     public RenderedNotice<M> renderNotice(Notice notice) {
         if (notice instanceof Notice.PlanPreviewed(var card)) {
-            return new RenderedNotice<>(renderPreview(card), Optional.of(WholePlan.document(card)));
+            return new RenderedNotice<>(renderPreview(card), Optional.of(FullPlanLayout.toAttachment(card)));
         }
         if (notice instanceof Notice.Incident incident && page.isPresent()) {
-            var link = page.get().of(incident);
-            return renderSheet(budget -> NoticeLayout.of(notice, budget).linking(link), isSilent(notice));
+            var link = page.get().linkTo(incident);
+            return renderSheet(sizeLimits -> NoticeLayout.of(notice, sizeLimits).withLink(link), isSilent(notice));
         }
         return notice instanceof Notice.CardShown(var card)
                 ? RenderedNotice.of(renderCard(card))
-                : renderSheet(budget -> NoticeLayout.of(notice, budget), isSilent(notice));
+                : renderSheet(sizeLimits -> NoticeLayout.of(notice, sizeLimits), isSilent(notice));
     }
 
     @Override
@@ -56,13 +56,17 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
         return notice instanceof Notice.RunChanged
                         || notice instanceof Notice.StepChanged
                         || notice instanceof Notice.VoteCast
-                ? renderSheet(budget -> NoticeLayout.of(notice, budget).at(at).calling(calls), isSilent(notice))
+                ? renderSheet(
+                        sizeLimits -> NoticeLayout.of(notice, sizeLimits)
+                                .withTimePrefix(at)
+                                .withMentions(calls),
+                        isSilent(notice))
                 : renderNotice(notice);
     }
 
     @Override
     public RenderedNotice<M> renderCardLink(Notice.AlreadyAsked asked, String url) {
-        return renderSheet(budget -> NoticeLayout.linked(asked, url, budget), true);
+        return renderSheet(sizeLimits -> NoticeLayout.linkToCard(asked, url, sizeLimits), true);
     }
 
     private static boolean isSilent(Notice notice) {
@@ -79,29 +83,29 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
 
     @Override
     public M renderLiveLog(Notice.HostLines about, List<String> last, long total) {
-        return renderSheet(budget -> HostOutput.live(about, last, total, budget), true)
+        return renderSheet(sizeLimits -> HostOutputLayout.liveMessage(about, last, total, sizeLimits), true)
                 .message();
     }
 
     @Override
     public M renderExcerpt(Notice.HostLines about, List<String> some, long total) {
-        return renderSheet(budget -> HostOutput.excerpt(about, some, total, budget), true)
+        return renderSheet(sizeLimits -> HostOutputLayout.excerpt(about, some, total, sizeLimits), true)
                 .message();
     }
 
     @Override
     public RenderedNotice<M> renderLateLogs(List<HostJournal> journals) {
-        return renderSheet(budget -> LateOutput.of(journals, budget), true);
+        return renderSheet(sizeLimits -> LateOutputLayout.of(journals, sizeLimits), true);
     }
 
     @Override
-    public Document describeLogFile(Notice.HostLines about, long lines, String sha256) {
-        return HostOutput.end(about, lines, sha256);
+    public TextAttachment describeLogFile(Notice.HostLines about, long lines, String sha256) {
+        return HostOutputLayout.logFileFooter(about, lines, sha256);
     }
 
     @Override
     public M renderMention(Card card, List<String> members) {
-        return renderWithMentions(MentionText.approvers(card), members);
+        return renderWithMentions(MentionText.callApprovers(card), members);
     }
 
     @Override
@@ -111,7 +115,9 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
 
     private M renderWithMentions(Line line, List<String> members) {
         return renderSheet(
-                        budget -> Sheet.of(List.of(line.within(budget.line()))).calling(members), false)
+                        sizeLimits -> MessageLayout.of(List.of(line.truncate(sizeLimits.line())))
+                                .withMentions(members),
+                        false)
                 .message();
     }
 
@@ -126,8 +132,8 @@ public abstract class SheetChatRenderer<M> implements ChatRenderer<M> {
     }
 
     @Override
-    public M renderText(String text, Sheet.Link link) {
-        return renderSheet(_ -> Sheet.of(List.of(Line.of(text))).linking(link), false)
+    public M renderText(String text, MessageLayout.Link link) {
+        return renderSheet(_ -> MessageLayout.of(List.of(Line.of(text))).withLink(link), false)
                 .message();
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Choices.Choice;
+import dev.quorate.core.layout.CardButtons;
+import dev.quorate.core.layout.CardButtons.CardButton;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,13 +17,15 @@ final class Buttons {
 
     /// - `whole`: whether the card shows every step
     static List<MessageTopLevelComponent> of(Card card, boolean whole) {
-        var choices = Choices.of(card, whole);
-        var deciding = choices.stream().filter(choice -> !looks(choice.id())).toList();
-        var looking = choices.stream().filter(choice -> looks(choice.id())).toList();
+        var choices = CardButtons.of(card, whole);
+        var deciding =
+                choices.stream().filter(cardButton -> !looks(cardButton.id())).toList();
+        var looking =
+                choices.stream().filter(cardButton -> looks(cardButton.id())).toList();
         return Stream.of(deciding, looking)
                 .filter(row -> !row.isEmpty())
                 .<MessageTopLevelComponent>map(row -> ActionRow.of(
-                        row.stream().map(choice -> button(card, choice)).toList()))
+                        row.stream().map(cardButton -> button(card, cardButton)).toList()))
                 .toList();
     }
 
@@ -31,12 +33,12 @@ final class Buttons {
         return id == ButtonId.PLAN || id == ButtonId.RECHECK;
     }
 
-    private static Button button(Card card, Choice choice) {
-        var style = switch (choice.weight()) {
+    private static Button button(Card card, CardButton cardButton) {
+        var style = switch (cardButton.weight()) {
             case PLAIN -> ButtonStyle.SECONDARY;
             case PRIMARY -> ButtonStyle.PRIMARY;
             case DANGER -> ButtonStyle.DANGER;
         };
-        return Button.of(style, ButtonTag.of(card, choice.id()).customId(), choice.label());
+        return Button.of(style, ButtonTag.of(card, cardButton.id()).customId(), cardButton.label());
     }
 }

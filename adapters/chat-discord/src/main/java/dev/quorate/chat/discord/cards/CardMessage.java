@@ -2,9 +2,9 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Sheet;
-import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.RunState;
@@ -25,7 +25,7 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 public final class CardMessage {
     private CardMessage() {}
 
-    static MessageCreateData of(Card card, Optional<Sheet.Link> page) {
+    static MessageCreateData of(Card card, Optional<MessageLayout.Link> page) {
         var view = view(card);
         var parts = new ArrayList<MessageTopLevelComponent>();
         parts.add(framed(card, view, true));
@@ -37,7 +37,7 @@ public final class CardMessage {
     /// Renders the card without buttons, to be shown above the file with the whole plan.
     static MessageCreateData preview(Card card) {
         var file = Line.of("Every command of it is in ")
-                .andCode(WholePlan.fileName(card))
+                .andCode(FullPlanLayout.fileName(card))
                 .and(".");
         return SheetRenderer.laidOut(
                 List.of(
@@ -55,17 +55,18 @@ public final class CardMessage {
     private static CardView view(Card card) {
         var room = MessageLimits.CARD - MessageLimits.TITLE - MessageLimits.SMALL_PRINT;
         return CardView.of(
-                card, new CardView.Space(room, room, line -> Markdown.of(line).length()));
+                card,
+                new CardView.SizeLimits(room, room, line -> Markdown.of(line).length()));
     }
 
     /// The color accompanies the words of the state. `asks`: whether the card may be answered with a typed command.
     private static Container framed(Card card, CardView view, boolean asks) {
         var parts = new ArrayList<ContainerChildComponent>();
         parts.add(TextDisplay.of(Markdown.of(Line.bold(view.title()), MessageLimits.TITLE)));
-        parts.add(text(view.top()));
-        if (!view.bottom().isEmpty()) {
+        parts.add(text(view.summaryLines()));
+        if (!view.detailLines().isEmpty()) {
             parts.add(Separator.createDivider(Separator.Spacing.SMALL));
-            parts.add(text(view.bottom()));
+            parts.add(text(view.detailLines()));
         }
         var small = Line.of(Escaped.label(smallPrint(card, view.showsAll(), asks)));
         parts.add(TextDisplay.of(

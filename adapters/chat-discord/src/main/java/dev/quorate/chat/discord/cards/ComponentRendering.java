@@ -2,9 +2,9 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.SheetChatRenderer;
-import dev.quorate.core.layout.Budget;
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.MessageSizeLimits;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,7 +12,7 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
 public final class ComponentRendering extends SheetChatRenderer<MessageCreateData> {
-    public ComponentRendering(Optional<PageAddress> page) {
+    public ComponentRendering(Optional<WebPageAddress> page) {
         super(page);
     }
 
@@ -32,7 +32,8 @@ public final class ComponentRendering extends SheetChatRenderer<MessageCreateDat
     }
 
     @Override
-    protected RenderedNotice<MessageCreateData> renderSheet(Function<Budget, Sheet> sheet, boolean silent) {
+    protected RenderedNotice<MessageCreateData> renderSheet(
+            Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
         return SheetRenderer.rendered(sheet, silent);
     }
 

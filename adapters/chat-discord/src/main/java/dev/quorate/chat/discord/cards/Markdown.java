@@ -36,10 +36,10 @@ final class Markdown {
 
     /// Returns at most `most` characters, markup included. A line that is cut says so.
     static String of(Line line, int most) {
-        var text = of(line.within(most));
+        var text = of(line.truncate(most));
         var length = Math.min(line.length(), most);
         while (text.length() > most && length > 0) {
-            text = of(line.within(length));
+            text = of(line.truncate(length));
             length -= Math.max(1, (text.length() - most) / 4);
         }
         return text;
@@ -58,7 +58,7 @@ final class Markdown {
 
     /// Renders the lines verbatim in a monospaced code block.
     static String fence(List<Line> lines) {
-        var text = lines.stream().map(line -> verbatim(line.plain())).collect(Collectors.joining("\n"));
+        var text = lines.stream().map(line -> verbatim(line.toPlainText())).collect(Collectors.joining("\n"));
         return "```\n" + (text.isBlank() ? "(blank)" : text) + "\n```";
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.MessageSizeLimits;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,9 +22,9 @@ final class MessageLimits {
 
     /// Returns the budgets for messages other than cards, largest first. Markup makes a text longer by an amount that
     /// is known only after rendering.
-    static List<Budget> sheets() {
+    static List<MessageSizeLimits> sheets() {
         return Stream.iterate(COMPONENTS - 100, most -> most > 200, most -> most * 7 / 10)
-                .map(most -> new Budget(most, most * 9 / 20, most * 4 / 5))
+                .map(most -> new MessageSizeLimits(most, most * 9 / 20, most * 4 / 5))
                 .toList();
     }
 

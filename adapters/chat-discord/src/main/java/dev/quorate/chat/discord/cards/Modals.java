@@ -1,10 +1,10 @@
 package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Choices;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +35,8 @@ public final class Modals {
     /// Builds the approval form, with an input for everything that the rule requires. A reason is always allowed.
     public static Modal approval(Card card) {
         var whole = CardMessage.showsAll(card);
-        var button = Choices.of(card, whole).stream()
-                .map(Choices.Choice::id)
+        var button = CardButtons.of(card, whole).stream()
+                .map(CardButtons.CardButton::id)
                 .filter(id -> id.id().startsWith(ButtonId.APPROVE.id()))
                 .findFirst()
                 .orElse(ButtonId.APPROVE);
@@ -48,7 +48,7 @@ public final class Modals {
         if (card.request().rule().typeClusterName()) {
             parts.add(cluster());
         }
-        parts.add(reason("Why do you approve?", "It goes on record.", Choices.wantsReason(card)));
+        parts.add(reason("Why do you approve?", "It goes on record.", CardButtons.needsReason(card)));
         return modal(card, button, "Approve plan", parts);
     }
 
@@ -74,7 +74,7 @@ public final class Modals {
                 ButtonId.ABORT,
                 "Abort run of plan",
                 List.of(
-                        text(List.of(Line.of(Choices.meant(card, ButtonId.ABORT)))),
+                        text(List.of(Line.of(CardButtons.confirmationText(card, ButtonId.ABORT)))),
                         Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input)));
     }
 
@@ -90,12 +90,12 @@ public final class Modals {
 
     private static List<Line> said(Card card, boolean whole) {
         var lines = new ArrayList<Line>();
-        lines.add(Line.bold(Choices.named(card)));
-        lines.addAll(CardView.stakes(card));
+        lines.add(Line.bold(CardButtons.formHeading(card)));
+        lines.addAll(CardView.riskLines(card));
         if (!whole) {
             lines.add(Line.bold("The card does not show all of it.")
                     .and(" Close this form, and read ")
-                    .andCode(WholePlan.document(card).fileName())
+                    .andCode(FullPlanLayout.toAttachment(card).fileName())
                     .and(" below the card to its end. Then click Approve again."));
         }
         return lines;
@@ -109,7 +109,7 @@ public final class Modals {
         var input = TextInput.create(READING, TextInputStyle.SHORT)
                 .setRequiredRange(PROOF, PROOF)
                 .build();
-        var file = WholePlan.document(card).fileName();
+        var file = FullPlanLayout.toAttachment(card).fileName();
         return Label.of("The last four digits of the digest", "They are at the end of " + file + ".", input);
     }
 

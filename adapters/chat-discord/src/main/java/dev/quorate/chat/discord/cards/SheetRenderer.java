@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.MessageSizeLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,10 +40,11 @@ final class SheetRenderer {
     }
 
     /// Renders with the first budget under which everything fits. If none fits, uses the smallest and cuts lines.
-    static RenderedNotice<MessageCreateData> rendered(Function<Budget, Sheet> sheet, boolean silent) {
+    static RenderedNotice<MessageCreateData> rendered(
+            Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
         var budgets = MessageLimits.sheets();
-        for (var budget : budgets) {
-            var some = sheet.apply(budget);
+        for (var sizeLimits : budgets) {
+            var some = sheet.apply(sizeLimits);
             var text = Markdown.of(some.lines(), Integer.MAX_VALUE).length();
             if (text <= MessageLimits.CONTENT
                     && text + Markdown.fence(some.columns()).length() <= MessageLimits.COMPONENTS) {
@@ -53,31 +54,32 @@ final class SheetRenderer {
         return rendered(sheet.apply(budgets.getLast()), silent);
     }
 
-    private static RenderedNotice<MessageCreateData> rendered(Sheet sheet, boolean silent) {
+    private static RenderedNotice<MessageCreateData> rendered(MessageLayout messageLayout, boolean silent) {
         // Only a Discord id (a snowflake) becomes a mention.
-        var users =
-                sheet.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
+        var users = messageLayout.calls().stream()
+                .filter(id -> id.matches("[0-9]{15,20}"))
+                .toList();
         var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
-        var text = Markdown.of(sheet.lines(), MessageLimits.CONTENT - mentions.length()) + mentions;
-        var message = sheet.columns().isEmpty()
+        var text = Markdown.of(messageLayout.lines(), MessageLimits.CONTENT - mentions.length()) + mentions;
+        var message = messageLayout.columns().isEmpty()
                 ? content(text.isBlank() ? "(blank)" : text, silent)
-                : columns(text, sheet, silent);
+                : columns(text, messageLayout, silent);
         var whole = blank(silent)
                 .setContent(message.getContent())
                 .useComponentsV2(message.isUsingComponentsV2())
                 .setComponents(message.getComponents())
                 .mentionUsers(users);
-        if (!sheet.buttons().isEmpty()) {
-            whole.addComponents(ActionRow.partitionOf(sheet.buttons().stream()
+        if (!messageLayout.buttons().isEmpty()) {
+            whole.addComponents(ActionRow.partitionOf(messageLayout.buttons().stream()
                     .limit(MOST_BUTTONS)
                     .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }
-        sheet.link().map(SheetRenderer::opening).ifPresent(whole::addComponents);
-        return new RenderedNotice<>(whole.build(), sheet.file());
+        messageLayout.link().map(SheetRenderer::opening).ifPresent(whole::addComponents);
+        return new RenderedNotice<>(whole.build(), messageLayout.file());
     }
 
-    static ActionRow opening(Sheet.Link link) {
+    static ActionRow opening(MessageLayout.Link link) {
         return ActionRow.of(Button.link(link.url(), link.label()));
     }
 
@@ -85,11 +87,11 @@ final class SheetRenderer {
         return blank(silent).setContent(text).build();
     }
 
-    private static MessageCreateData columns(String text, Sheet sheet, boolean silent) {
-        var fence = Markdown.fence(sheet.columns());
+    private static MessageCreateData columns(String text, MessageLayout messageLayout, boolean silent) {
+        var fence = Markdown.fence(messageLayout.columns());
         var parts = text.isEmpty() ? List.of(fence) : List.of(text, fence);
         var whole = String.join("\n", parts);
-        return sheet.isHostOutput() || whole.length() > MessageLimits.CONTENT
+        return messageLayout.isHostOutput() || whole.length() > MessageLimits.CONTENT
                 ? laidOut(parts.stream().map(TextDisplay::of).toList(), silent)
                 : content(whole, silent);
     }

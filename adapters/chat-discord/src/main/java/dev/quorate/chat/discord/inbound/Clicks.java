@@ -37,7 +37,7 @@ record Clicks(
     private record Press(ButtonTag tag, DiscordLocation location) {}
 
     void clicked(ButtonInteraction click) {
-        var command = ButtonId.said(click.getComponentId());
+        var command = ButtonId.parseCommand(click.getComponentId());
         var user = click.getUser();
         if (command.isPresent() && !user.isBot() && !user.isSystem()) {
             Origin.of(click, guilds)
@@ -109,8 +109,8 @@ record Clicks(
 
     private void decided(ModalInteraction form, Press press) {
         var tag = press.tag();
-        var words = ButtonId.sentence(
-                tag.button().word(), tag.digest(), filled(form, Modals.CLUSTER), filled(form, Modals.REASON));
+        var words = ButtonId.formCommand(
+                tag.button().commandWord(), tag.digest(), filled(form, Modals.CLUSTER), filled(form, Modals.REASON));
         said(form, press.location(), words, "form/" + form.getId());
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
-import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
@@ -121,7 +121,9 @@ final class CardMessageTest {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(CardMessage.of(card, Optional.empty()));
             assertThat(CardMessage.showsAll(card)).isTrue();
-            CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
+            CardView.unabridged(card)
+                    .detailLines()
+                    .forEach(line -> assertThat(shown).contains(line.toPlainText()));
             assertThat(shown).contains(plan.digest().hex());
         }
     }
@@ -161,7 +163,7 @@ final class CardMessageTest {
         Measure.isWithinLimits(rendered.message());
         RenderedJson.matches("preview", List.of(rendered.message()));
         assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
-        assertThat(rendered.file()).contains(WholePlan.document(card));
+        assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
         assertThat(read(rendered.message())).doesNotContain("To type instead");
     }
 

@@ -80,9 +80,10 @@ final class MarkdownTest {
     void every_line_is_shown_letter_by_letter_in_its_style() {
         var hostile = new Hostile(20_261_123);
         for (var round = 0; round < 10_000; round++) {
-            var line = Line.of(hostile.line()).within(400).and(" ");
-            line = line.andBold(Line.of(hostile.line()).within(400).plain()).and(" ");
-            line = line.andCode(Line.of(hostile.line()).within(400).plain());
+            var line = Line.of(hostile.line()).truncate(400).and(" ");
+            line = line.andBold(Line.of(hostile.line()).truncate(400).toPlainText())
+                    .and(" ");
+            line = line.andCode(Line.of(hostile.line()).truncate(400).toPlainText());
             var text = Markdown.of(line);
             assertThat(Oracle.aliveIn(text)).isEmpty();
             assertThat(letters(Reading.of(text))).isEqualTo(expected(line));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
-import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.Locale;
@@ -71,13 +71,13 @@ final class ModalsTest {
         assertThat(inputs(modal)).containsExactly("reading", "reason?");
         var digest = TOO_LONG.request().plan().digest().hex();
         var proof = digest.substring(60);
-        assertThat(WholePlan.document(TOO_LONG).text()).endsWith(proof + "\n");
+        assertThat(FullPlanLayout.toAttachment(TOO_LONG).text()).endsWith(proof + "\n");
         for (var shown : List.of(CardMessage.of(TOO_LONG, Optional.empty()), CardMessage.preview(TOO_LONG))) {
             assertThat(CardMessageTest.read(shown)).doesNotContain(digest);
         }
         assertThat(text(modal))
                 .doesNotContain(proof)
-                .contains(WholePlan.document(TOO_LONG).fileName());
+                .contains(FullPlanLayout.toAttachment(TOO_LONG).fileName());
         assertThat(Modals.isRead(digest, " " + proof.toUpperCase(Locale.ROOT))).isTrue();
         assertThat(Modals.isRead(digest, digest.substring(0, 4))).isFalse();
         assertThat(Modals.isRead(digest, "")).isFalse();

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.Reports;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
-import dev.quorate.core.layout.HostOutput;
+import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
@@ -75,7 +75,7 @@ final class ThreadTest {
                 "\n", IntStream.range(0, 900).mapToObj(at -> "line " + at).toList());
         var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         Measure.isWithinLimits(rendered.message());
-        assertThat(rendered.file().map(Document::text)).contains(text + "\n");
+        assertThat(rendered.file().map(TextAttachment::text)).contains(text + "\n");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class ThreadTest {
                 "\n", IntStream.range(0, 60).mapToObj(at -> at + "@".repeat(50)).toList());
         var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         Measure.isWithinLimits(rendered.message());
-        assertThat(rendered.file().map(Document::text)).contains(text + "\n");
+        assertThat(rendered.file().map(TextAttachment::text)).contains(text + "\n");
     }
 
     @Test
@@ -136,7 +136,7 @@ final class ThreadTest {
         Measure.isWithinLimits(excerpt);
         RenderedJson.matches("excerpt", List.of(excerpt));
         assertThat(CardMessageTest.read(excerpt)).contains("412 lines").endsWith("| line 412 (and more like it)");
-        var file = HostOutput.log(Scenes.about(8), lines(412));
+        var file = HostOutputLayout.logFile(Scenes.about(8), lines(412));
         var body = String.join("\n", lines(412)) + "\n";
         assertThat(file.fileName()).isEqualTo("plan-7f3a91c2-step-8-10.0.1.2.log");
         assertThat(file.text())
@@ -150,7 +150,7 @@ final class ThreadTest {
                 List.of(new HostJournal(Scenes.about(8), lines(30)), new HostJournal(Scenes.about(9), lines(3))));
         Measure.isWithinLimits(late.message());
         RenderedJson.matches("late", List.of(late.message()));
-        assertThat(late.file().map(Document::fileName)).contains("plan-7f3a91c2-late.log");
+        assertThat(late.file().map(TextAttachment::fileName)).contains("plan-7f3a91c2-late.log");
     }
 
     @Test

@@ -3,9 +3,9 @@ package dev.quorate.chat.slack.cards;
 import com.slack.api.model.block.LayoutBlock;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.delivery.chat.SheetChatRenderer;
-import dev.quorate.core.layout.Budget;
-import dev.quorate.core.layout.PageAddress;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
+import dev.quorate.core.layout.MessageSizeLimits;
+import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class BlockRendering extends SheetChatRenderer<Message> {
 
     private static final int SHARED_BLOCKS = 30;
 
-    public BlockRendering(Optional<PageAddress> page) {
+    public BlockRendering(Optional<WebPageAddress> page) {
         super(page);
     }
 
@@ -38,7 +38,7 @@ public final class BlockRendering extends SheetChatRenderer<Message> {
     }
 
     @Override
-    protected RenderedNotice<Message> renderSheet(Function<Budget, Sheet> sheet, boolean silent) {
+    protected RenderedNotice<Message> renderSheet(Function<MessageSizeLimits, MessageLayout> sheet, boolean silent) {
         return BlockWriter.rendered(sheet.apply(MessageLimits.SHEET));
     }
 

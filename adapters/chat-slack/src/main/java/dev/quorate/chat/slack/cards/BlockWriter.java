@@ -10,7 +10,7 @@ import com.slack.api.model.block.element.RichTextPreformattedElement;
 import com.slack.api.model.block.element.RichTextSectionElement;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class BlockWriter {
     static List<LayoutBlock> preformatted(List<Line> lines) {
         var blocks = new ArrayList<LayoutBlock>();
         for (var page : pages(lines)) {
-            var text = String.join("\n", page.stream().map(Line::plain).toList());
+            var text = String.join("\n", page.stream().map(Line::toPlainText).toList());
             blocks.add(rich(RichTextPreformattedElement.builder()
                     .elements(List.of(text(text.isEmpty() ? " " : text, Line.Style.PLAIN)))
                     .build()));
@@ -62,11 +62,11 @@ final class BlockWriter {
         return blocks;
     }
 
-    static Message message(Sheet sheet) {
-        var blocks = new ArrayList<>(lines(sheet.lines()));
-        blocks.addAll(preformatted(sheet.columns()));
+    static Message message(MessageLayout messageLayout) {
+        var blocks = new ArrayList<>(lines(messageLayout.lines()));
+        blocks.addAll(preformatted(messageLayout.columns()));
         // Only a member id becomes a mention.
-        var members = sheet.calls().stream()
+        var members = messageLayout.calls().stream()
                 .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
                 .toList();
         if (!members.isEmpty()) {
@@ -80,23 +80,23 @@ final class BlockWriter {
                             .toList())
                     .build()));
         }
-        blocks.addAll(Buttons.saying(sheet.buttons()));
-        sheet.link().map(Buttons::opening).ifPresent(blocks::add);
+        blocks.addAll(Buttons.saying(messageLayout.buttons()));
+        messageLayout.link().map(Buttons::opening).ifPresent(blocks::add);
         return new Message(
-                fallback(sheet.text())
+                fallback(messageLayout.notificationLines())
                         + members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining()),
                 blocks);
     }
 
-    static RenderedNotice<Message> rendered(Sheet sheet) {
-        return new RenderedNotice<>(message(sheet), sheet.file());
+    static RenderedNotice<Message> rendered(MessageLayout messageLayout) {
+        return new RenderedNotice<>(message(messageLayout), messageLayout.file());
     }
 
     /// Returns the `text` of a message, with as many lines as fit its budget.
     static String fallback(List<Line> lines) {
         var text = new StringBuilder();
         for (var line : lines) {
-            var more = Mrkdwn.escaped(line.plain());
+            var more = Mrkdwn.escaped(line.toPlainText());
             if (text.length() + more.length() + 1 > MessageLimits.TEXT - 40) {
                 return text.isEmpty() ? Escaped.cut(more, MessageLimits.TEXT - 40) : text + "\n(more in the message)";
             }
@@ -110,7 +110,7 @@ final class BlockWriter {
         var page = new ArrayList<Line>();
         var remaining = MessageLimits.BLOCK;
         for (var whole : lines) {
-            var line = whole.within(MessageLimits.BLOCK - 1);
+            var line = whole.truncate(MessageLimits.BLOCK - 1);
             if (line.length() + 1 > remaining) {
                 pages.add(List.copyOf(page));
                 page.clear();

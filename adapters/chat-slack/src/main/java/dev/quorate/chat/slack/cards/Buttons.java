@@ -7,9 +7,9 @@ import com.slack.api.model.block.element.BlockElement;
 import com.slack.api.model.block.element.ButtonElement;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Choices.Choice;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.CardButtons;
+import dev.quorate.core.layout.CardButtons.CardButton;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.List;
@@ -21,42 +21,43 @@ final class Buttons {
 
     /// - `whole`: whether the card shows every step
     static List<LayoutBlock> of(Card card, boolean whole) {
-        var choices = Choices.of(card, whole);
+        var choices = CardButtons.of(card, whole);
         return choices.isEmpty()
                 ? List.of()
                 : List.of(ActionsBlock.builder()
                         .elements(choices.stream()
-                                .map(choice -> button(card, choice))
+                                .map(cardButton -> button(card, cardButton))
                                 .toList())
                         .build());
     }
 
-    private static BlockElement button(Card card, Choice choice) {
+    private static BlockElement button(Card card, CardButton cardButton) {
         var cluster = card.request().plan().ask().cluster().value();
         var button = ButtonElement.builder()
-                .actionId(choice.id().id())
+                .actionId(cardButton.id().id())
                 .value(card.request().plan().digest().hex())
-                .text(BlockWriter.words(choice.label()))
+                .text(BlockWriter.words(cardButton.label()))
                 .accessibilityLabel(
-                        Escaped.cut(Escaped.label(choice.label() + ", plan " + brief(card) + ", " + cluster), 75));
-        switch (choice.weight()) {
+                        Escaped.cut(Escaped.label(cardButton.label() + ", plan " + brief(card) + ", " + cluster), 75));
+        switch (cardButton.weight()) {
             case PLAIN -> {}
             case PRIMARY -> button.style("primary");
             case DANGER -> button.style("danger");
         }
-        if (choice.id() == ButtonId.APPROVE) {
-            button.confirm(confirm(card, choice, "Approve plan " + brief(card) + "?"));
-        } else if (choice.id() == ButtonId.ABORT) {
-            button.confirm(confirm(card, choice, "Abort run of plan " + brief(card) + "?"));
+        if (cardButton.id() == ButtonId.APPROVE) {
+            button.confirm(confirm(card, cardButton, "Approve plan " + brief(card) + "?"));
+        } else if (cardButton.id() == ButtonId.ABORT) {
+            button.confirm(confirm(card, cardButton, "Abort run of plan " + brief(card) + "?"));
         }
         return button.build();
     }
 
-    private static ConfirmationDialogObject confirm(Card card, Choice choice, String title) {
+    private static ConfirmationDialogObject confirm(Card card, CardButton cardButton, String title) {
         return ConfirmationDialogObject.builder()
                 .title(BlockWriter.words(title))
-                .text(BlockWriter.words(Escaped.cut(Escaped.label(Choices.meant(card, choice.id())), 300)))
-                .confirm(BlockWriter.words(choice.label()))
+                .text(BlockWriter.words(
+                        Escaped.cut(Escaped.label(CardButtons.confirmationText(card, cardButton.id())), 300)))
+                .confirm(BlockWriter.words(cardButton.label()))
                 .deny(BlockWriter.words("Go back"))
                 .build();
     }
@@ -66,7 +67,7 @@ final class Buttons {
     }
 
     /// Returns a button that opens the link. Slack reports its click too; the id is no `ButtonId`, so it does nothing.
-    static LayoutBlock opening(Sheet.Link link) {
+    static LayoutBlock opening(MessageLayout.Link link) {
         var button = ButtonElement.builder().actionId("link").url(link.url()).text(BlockWriter.words(link.label()));
         return ActionsBlock.builder().elements(List.of(button.build())).build();
     }

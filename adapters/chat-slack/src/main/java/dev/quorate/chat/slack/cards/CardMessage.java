@@ -3,10 +3,10 @@ package dev.quorate.chat.slack.cards;
 import com.slack.api.model.block.DividerBlock;
 import com.slack.api.model.block.LayoutBlock;
 import dev.quorate.core.layout.CardFooter;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
@@ -22,9 +22,10 @@ public final class CardMessage {
 
     private CardMessage() {}
 
-    static Message of(Card card, Optional<Sheet.Link> page) {
+    static Message of(Card card, Optional<MessageLayout.Link> page) {
         var view = view(card);
-        var opening = List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + "."));
+        var opening =
+                List.of(Line.of(CardHeadline.notificationText(card)), Line.of(CardHeadline.describeState(card) + "."));
         return message(card, opening, view, Buttons.of(card, view.showsAll()), page);
     }
 
@@ -43,25 +44,30 @@ public final class CardMessage {
 
     /// - `opening`: what a notification shows first
     private static Message message(
-            Card card, List<Line> opening, CardView view, List<LayoutBlock> buttons, Optional<Sheet.Link> page) {
+            Card card,
+            List<Line> opening,
+            CardView view,
+            List<LayoutBlock> buttons,
+            Optional<MessageLayout.Link> page) {
         var blocks = new ArrayList<LayoutBlock>();
         blocks.add(BlockWriter.header(view.title()));
-        blocks.addAll(BlockWriter.lines(view.top()));
-        if (!view.bottom().isEmpty()) {
+        blocks.addAll(BlockWriter.lines(view.summaryLines()));
+        if (!view.detailLines().isEmpty()) {
             blocks.add(DividerBlock.builder().build());
-            blocks.addAll(BlockWriter.lines(view.bottom()));
+            blocks.addAll(BlockWriter.lines(view.detailLines()));
         }
         blocks.addAll(buttons);
         page.map(Buttons::opening).ifPresent(blocks::add);
         blocks.add(BlockWriter.small(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
         var text = new ArrayList<>(opening);
-        text.addAll(view.top());
-        text.addAll(view.bottom());
+        text.addAll(view.summaryLines());
+        text.addAll(view.detailLines());
         return new Message(BlockWriter.fallback(text), blocks);
     }
 
     private static CardView view(Card card) {
         return CardView.of(
-                card, new CardView.Space(MessageLimits.MESSAGE - FURNITURE, MessageLimits.BLOCK - 1, Line::length));
+                card,
+                new CardView.SizeLimits(MessageLimits.MESSAGE - FURNITURE, MessageLimits.BLOCK - 1, Line::length));
     }
 }

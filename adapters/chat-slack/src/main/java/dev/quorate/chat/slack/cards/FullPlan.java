@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
+import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 
@@ -13,18 +13,18 @@ public final class FullPlan {
     /// Returns the plan as blocks for a modal. If it does not fit, returns a pointer to its file instead.
     static List<LayoutBlock> pages(Card card) {
         return fitsModal(card)
-                ? BlockWriter.preformatted(WholePlan.lines(card))
+                ? BlockWriter.preformatted(FullPlanLayout.lines(card))
                 : BlockWriter.lines(List.of(
                         Line.bold("The whole plan does not fit here. Read it in the thread before you approve."),
-                        WholePlan.referenceTo(WholePlan.document(card))));
+                        FullPlanLayout.referenceTo(FullPlanLayout.toAttachment(card))));
     }
 
     /// Whether the modal of an approval holds the whole plan. Where it does not, the file must be in the
     /// thread before the modal is opened.
     public static boolean fitsModal(Card card) {
-        var lines = WholePlan.lines(card);
-        return Line.characters(lines) <= MessageLimits.MODAL
-                && lines.stream().mapToInt(line -> bytes(line.plain())).sum() <= MessageLimits.MODAL_BYTES
+        var lines = FullPlanLayout.lines(card);
+        return Line.countCharacters(lines) <= MessageLimits.MODAL
+                && lines.stream().mapToInt(line -> bytes(line.toPlainText())).sum() <= MessageLimits.MODAL_BYTES
                 && lines.stream().allMatch(line -> line.length() < MessageLimits.BLOCK - 1);
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.cards;
 
-import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.MessageSizeLimits;
 
 /// How much we put into one message, in UTF-16 characters; below Slack's limits, because the limit on the
 /// sum of a message's blocks is undocumented (slackapi/bolt-js#2509).
@@ -16,7 +16,7 @@ final class MessageLimits {
     static final int MODAL_BYTES = 200_000;
 
     /// The budget of messages other than cards.
-    static final Budget SHEET = new Budget(MESSAGE, 2_500, 5_200);
+    static final MessageSizeLimits SHEET = new MessageSizeLimits(MESSAGE, 2_500, 5_200);
 
     private MessageLimits() {}
 }

@@ -7,8 +7,8 @@ import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewClose;
 import com.slack.api.model.view.ViewSubmit;
 import com.slack.api.model.view.ViewTitle;
+import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardView;
-import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class Modals {
         if (!CardMessage.showsAll(card)) {
             blocks.addAll(FullPlan.pages(card));
         }
-        if (Choices.wantsReason(card)) {
+        if (CardButtons.needsReason(card)) {
             blocks.add(reason("Why do you approve? It goes on record."));
         }
         if (card.request().rule().typeClusterName()) {
@@ -65,7 +65,7 @@ public final class Modals {
                 .and(". Plan ")
                 .andCode(plan.digest().hex())
                 .and("."));
-        lines.addAll(CardView.stakes(card));
+        lines.addAll(CardView.riskLines(card));
         return BlockWriter.lines(lines);
     }
 

@@ -10,7 +10,7 @@ import com.slack.api.model.view.ViewSubmit;
 import com.slack.api.model.view.ViewTitle;
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.CompletionItem;
-import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
@@ -98,14 +98,16 @@ public final class Views {
         var lines = new ArrayList<>(List.of(
                 clusters.isEmpty()
                         ? Line.of("My configuration does not know your account, or no cluster has a room in Slack.")
-                        : Line.of("As of ").andTime(now).andMarked(". Write me `health` for the current state.")));
+                        : Line.of("As of ")
+                                .andTime(now)
+                                .andWithBackticks(". Write me `health` for the current state.")));
         clusters.entrySet().stream()
                 .sorted(Comparator.comparing(cluster -> cluster.getValue().isEmpty()))
                 .forEach(cluster -> {
                     lines.add(
                             Line.bold(cluster.getKey()).and(cluster.getValue().isEmpty() ? ": nothing is open" : ":"));
                     cluster.getValue()
-                            .forEach(card -> lines.add(Line.of("    " + Headline.of(card) + ", plan "
+                            .forEach(card -> lines.add(Line.of("    " + CardHeadline.of(card) + ", plan "
                                             + card.request().plan().digest().brief() + ", asked by "
                                             + card.request().asker() + " at ")
                                     .andTime(card.request().posted())));

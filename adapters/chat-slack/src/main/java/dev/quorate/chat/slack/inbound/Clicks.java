@@ -153,7 +153,8 @@ record Clicks(
         var root = text(container.getThreadTs()).isEmpty() ? card : text(container.getThreadTs());
         var delivery = "click/" + text(payload.getTriggerId()) + "/" + text(action.getActionTs());
         return ButtonId.of(text(action.getActionId())).flatMap(button -> {
-            var form = new Form(button.word(), text(action.getValue()), text(container.getChannelId()), card, root);
+            var form =
+                    new Form(button.commandWord(), text(action.getValue()), text(container.getChannelId()), card, root);
             return SlackLocation.thread(form.channel(), root, text(user.getId()))
                     .map(location -> new Click(button, form, location, text(payload.getTriggerId()), delivery));
         });

@@ -28,7 +28,7 @@ record Form(String action, String digest, String channel, String card, String ro
 
     /// Returns the form's input as a command of the grammar.
     String words(View view) {
-        return ButtonId.sentence(action, digest, filled(view, Modals.CLUSTER), filled(view, Modals.REASON));
+        return ButtonId.formCommand(action, digest, filled(view, Modals.CLUSTER), filled(view, Modals.REASON));
     }
 
     private static String filled(View view, String block) {

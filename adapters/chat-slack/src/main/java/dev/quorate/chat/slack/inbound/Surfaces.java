@@ -44,7 +44,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, ClickRep
                         () -> open(here, IncomingText.typed(at(payload, "message.text"), self.user()))));
             case "view_submission" -> submitted(payload, user);
             case "block_actions" ->
-                ButtonId.said(at(payload, "actions.action_id"))
+                ButtonId.parseCommand(at(payload, "actions.action_id"))
                         .ifPresent(command -> location.ifPresent(here -> handle(here, command)));
             case "event_callback" -> {
                 if (at(payload, "event.type").equals("app_home_opened")

@@ -122,7 +122,9 @@ final class CardMessageTest {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(CardMessage.of(card, Optional.empty()));
             assertThat(CardMessage.showsAll(card)).isTrue();
-            CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
+            CardView.unabridged(card)
+                    .detailLines()
+                    .forEach(line -> assertThat(shown).contains(line.toPlainText()));
         }
     }
 

@@ -6,11 +6,11 @@ import com.google.gson.JsonArray;
 import dev.quorate.contract.Reports;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.chat.RenderedNotice;
-import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.HostOutput;
+import dev.quorate.core.layout.FullPlanLayout;
+import dev.quorate.core.layout.HostOutputLayout;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.ScenesOfRun;
-import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.layout.TextAttachment;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
@@ -51,8 +51,8 @@ final class ThreadTest {
         var rendered = RENDERING.renderNotice(new Notice.PlanPreviewed(card));
         RenderedJson.isWithinLimits(rendered.message());
         assertThat(RenderedJson.of(rendered.message()).toString()).doesNotContain("\"actions\"");
-        assertThat(rendered.file()).contains(WholePlan.document(card));
-        assertThat(WholePlan.document(card).text())
+        assertThat(rendered.file()).contains(FullPlanLayout.toAttachment(card));
+        assertThat(FullPlanLayout.toAttachment(card).text())
                 .contains(
                         "install -D /dev/null /run/systemd/system.control/etcd2.service",
                         "ETCD_INITIAL_CLUSTER_STATE=existing");
@@ -64,7 +64,7 @@ final class ThreadTest {
                 "\n", IntStream.range(0, 900).mapToObj(at -> "line " + at).toList());
         var rendered = RENDERING.renderNotice(new Notice.Answered(text));
         RenderedJson.isWithinLimits(rendered.message());
-        assertThat(rendered.file().map(Document::text)).contains(text + "\n");
+        assertThat(rendered.file().map(TextAttachment::text)).contains(text + "\n");
     }
 
     @Test
@@ -150,7 +150,7 @@ final class ThreadTest {
     }
 
     private static RenderedNotice<Message> excerpt(Notice.HostLines about, List<String> all) {
-        return BlockWriter.rendered(HostOutput.excerpt(about, all, MessageLimits.SHEET));
+        return BlockWriter.rendered(HostOutputLayout.excerpt(about, all, MessageLimits.SHEET));
     }
 
     @Test

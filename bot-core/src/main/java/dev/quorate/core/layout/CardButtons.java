@@ -6,38 +6,38 @@ import dev.quorate.core.notice.Escaped;
 import java.util.List;
 
 /// The buttons for each state, labeled with a verb and its object. There are none if there is nothing to decide.
-public final class Choices {
+public final class CardButtons {
     /// The visual emphasis of a button.
-    public enum Weight {
+    public enum Emphasis {
         PLAIN,
         PRIMARY,
         DANGER
     }
 
-    public record Choice(ButtonId id, String label, Weight weight) {}
+    public record CardButton(ButtonId id, String label, Emphasis weight) {}
 
-    private Choices() {}
+    private CardButtons() {}
 
     /// - `whole`: whether the card shows every step
-    public static List<Choice> of(Card card, boolean whole) {
+    public static List<CardButton> of(Card card, boolean whole) {
         return switch (card.state()) {
             case WAITING ->
                 List.of(
-                        new Choice(approve(card, whole), "Approve", Weight.PRIMARY),
-                        new Choice(ButtonId.DENY, "Deny", Weight.DANGER),
-                        new Choice(ButtonId.PLAN, "Show commands", Weight.PLAIN),
-                        new Choice(ButtonId.RECHECK, "Re-check cluster", Weight.PLAIN));
+                        new CardButton(chooseApproveButton(card, whole), "Approve", Emphasis.PRIMARY),
+                        new CardButton(ButtonId.DENY, "Deny", Emphasis.DANGER),
+                        new CardButton(ButtonId.PLAN, "Show commands", Emphasis.PLAIN),
+                        new CardButton(ButtonId.RECHECK, "Re-check cluster", Emphasis.PLAIN));
             case RUNNING ->
-                card.now().stopping() ? List.of() : List.of(new Choice(ButtonId.STOP, "Stop run", Weight.DANGER));
-            case STOPPED -> List.of(new Choice(ButtonId.RESUME, "Resume run", Weight.PRIMARY), ABORT);
-            case NEEDS_PERSON -> List.of(new Choice(ButtonId.RETRY, "Retry step", Weight.PRIMARY), ABORT);
+                card.now().stopping() ? List.of() : List.of(new CardButton(ButtonId.STOP, "Stop run", Emphasis.DANGER));
+            case STOPPED -> List.of(new CardButton(ButtonId.RESUME, "Resume run", Emphasis.PRIMARY), ABORT);
+            case NEEDS_PERSON -> List.of(new CardButton(ButtonId.RETRY, "Retry step", Emphasis.PRIMARY), ABORT);
             case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.of();
         };
     }
 
-    private static final Choice ABORT = new Choice(ButtonId.ABORT, "Abort run", Weight.DANGER);
+    private static final CardButton ABORT = new CardButton(ButtonId.ABORT, "Abort run", Emphasis.DANGER);
 
-    private static ButtonId approve(Card card, boolean whole) {
+    private static ButtonId chooseApproveButton(Card card, boolean whole) {
         if (!whole) {
             return ButtonId.APPROVE_AFTER_READING;
         }
@@ -46,41 +46,44 @@ public final class Choices {
 
     /// Whether an approval of this plan needs more than a click.
     public static boolean needsConfirmation(Card card) {
-        return wantsReason(card) || card.request().rule().typeClusterName();
+        return needsReason(card) || card.request().rule().typeClusterName();
     }
 
-    public static boolean wantsReason(Card card) {
+    public static boolean needsReason(Card card) {
         return ApprovalDecision.lacksReason(card.request(), card.votes());
     }
 
     /// Returns the text of the confirmation dialog. The title is cut, so that it cannot push out what is at stake.
-    public static String meant(Card card, ButtonId id) {
-        return which(card) + Escaped.cut(Headline.action(card), 70) + ". " + weight(card, id);
+    public static String confirmationText(Card card, ButtonId id) {
+        return identifyPlan(card) + Escaped.cut(CardHeadline.titleWithoutCluster(card), 70) + ". "
+                + describeConsequence(card, id);
     }
 
     /// Names the plan above a form that shows what is at stake.
-    public static String named(Card card) {
-        return which(card) + Headline.action(card) + ".";
+    public static String formHeading(Card card) {
+        return identifyPlan(card) + CardHeadline.titleWithoutCluster(card) + ".";
     }
 
-    private static String which(Card card) {
+    private static String identifyPlan(Card card) {
         var plan = card.plan();
         return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
                 + plan.digest().brief() + ": ";
     }
 
-    private static String weight(Card card, ButtonId id) {
+    private static String describeConsequence(Card card, ButtonId id) {
         if (id == ButtonId.ABORT) {
             return card.now().abort().isEmpty()
                     ? "Abort ends the run, and undoes the steps that can be undone."
-                    : Headline.capital(card.now().abort().replace("`", "").replace('\n', ' '));
+                    : CardHeadline.capitalize(
+                            card.now().abort().replace("`", "").replace('\n', ' '));
         }
-        var stakes = new Stakes(card.plan());
-        return stakes.loss("will be").map(loss -> loss + " ").orElse("") + stakes.undoing();
+        var planRiskText = new PlanRiskText(card.plan());
+        return planRiskText.describeLoss("will be").map(loss -> loss + " ").orElse("")
+                + planRiskText.describeIrreversible();
     }
 
     /// Returns the choices as commands to type, for a chat without buttons.
-    public static Line inWords(Card card) {
+    public static Line asTypedCommands(Card card) {
         var plan = card.plan().digest().brief();
         var words = switch (card.state()) {
             case WAITING ->
@@ -92,6 +95,6 @@ public final class Choices {
         };
         return words.isEmpty()
                 ? Line.of("")
-                : Line.bold("Reply with ").andMarked("`" + String.join("` or `", words) + "`");
+                : Line.bold("Reply with ").andWithBackticks("`" + String.join("` or `", words) + "`");
     }
 }

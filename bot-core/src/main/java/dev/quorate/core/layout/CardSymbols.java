@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 /// The few symbols of a card. Each stands next to words that say the same.
 
-public final class Symbols {
+public final class CardSymbols {
     static final String DONE = "✅";
     static final String BETWEEN = " · ";
 
@@ -21,10 +21,10 @@ public final class Symbols {
     private static final int BAR = 10;
     private static final int MOST_MEMBERS = 12;
 
-    private Symbols() {}
+    private CardSymbols() {}
 
     /// Returns the text for a terminal that shows only ASCII. Columns stay aligned.
-    public static String plain(String text) {
+    public static String toAscii(String text) {
         return text.replaceAll("[" + UP + DOWN + LEARNER + "]+ ", "")
                 .replace(DONE, "ok")
                 .replace(FULL, "#")
@@ -32,28 +32,28 @@ public final class Symbols {
     }
 
     /// The bar is full only when everything is done.
-    public static String bar(int done, int all) {
+    public static String progressBar(int done, int all) {
         var full = Math.clamp((long) done * BAR / Math.max(1, all), 0, BAR);
         return FULL.repeat(full) + EMPTY.repeat(BAR - full);
     }
 
     /// Returns a dot for each member, and `2 of 3 up, can lose 0`.
-    static String members(Arithmetic members) {
+    static String drawMembers(Arithmetic members) {
         var dots = members.seats().stream()
                 .sorted(Comparator.comparing(Arithmetic.Seat::where))
                 .map(seat -> !seat.voter() ? LEARNER : seat.healthy() ? UP : DOWN)
                 .toList();
         var learners = Collections.frequency(dots, LEARNER);
-        return members(dots, members.quorum()) + (learners == 0 ? "" : "; " + Amounts.count(learners, "learner"));
+        return drawMembers(dots, members.quorum()) + (learners == 0 ? "" : "; " + Amounts.count(learners, "learner"));
     }
 
-    static String members(Quorum quorum) {
+    static String drawMembers(Quorum quorum) {
         var dots = new ArrayList<>(Collections.nCopies(quorum.healthy(), UP));
         dots.addAll(Collections.nCopies(quorum.voters() - quorum.healthy(), DOWN));
-        return members(dots, quorum);
+        return drawMembers(dots, quorum);
     }
 
-    private static String members(List<String> dots, Quorum quorum) {
+    private static String drawMembers(List<String> dots, Quorum quorum) {
         if (quorum.voters() == 0) {
             return "No quorum answers";
         }

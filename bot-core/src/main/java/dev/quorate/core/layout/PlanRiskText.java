@@ -23,30 +23,31 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What a plan can lose, in sentences. They follow from what its steps do, so no runbook can leave them out.
-record Stakes(Plan plan) {
+record PlanRiskText(Plan plan) {
     private static final int MOST_HOSTS = 3;
     private static final Pattern STAMP = Pattern.compile("-(\\d{8}T\\d{6}Z)\\.db$");
     private static final DateTimeFormatter STAMPED = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
-    Optional<String> loss(String verb) {
+    Optional<String> describeLoss(String verb) {
         if (plan.makesItAnew() && plan.survivor().isEmpty()) {
-            return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost."
-                    + plan.typedRemarks()
-                            .words(Remark.Kind.REVISIONS)
-                            .map(" "::concat)
-                            .collect(Collectors.joining()));
+            return Optional.of(
+                    "All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb + " lost."
+                            + plan.typedRemarks()
+                                    .words(Remark.Kind.REVISIONS)
+                                    .map(" "::concat)
+                                    .collect(Collectors.joining()));
         }
         return plan.survivor()
-                .map(host -> lossOfRecovery(host.value(), verb))
-                .or(() -> lossOfOneCopy(verb))
+                .map(host -> describeRecoveryLoss(host.value(), verb))
+                .or(() -> describeSingleCopyLoss(verb))
                 .or(() -> plan.typedRemarks()
                         .words(Remark.Kind.DELETED_KEYS)
                         .findFirst()
                         .map(_ -> "Most keys were deleted lately. Their values in etcd's history " + verb + " lost."));
     }
 
-    private String lossOfRecovery(String host, String verb) {
+    private String describeRecoveryLoss(String host, String verb) {
         if (!plan.sides().isEmpty()) {
             var others = plan.sides().stream()
                     .map(side -> side.stream().map(Address::value).toList())
@@ -67,7 +68,7 @@ record Stakes(Plan plan) {
     }
 
     /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
-    private Optional<String> lossOfOneCopy(String verb) {
+    private Optional<String> describeSingleCopyLoss(String verb) {
         return plan.start().seats().stream()
                 .map(seat -> seat.peerUrl().host())
                 .filter(host -> plan.typedRemarks().has(Remark.Kind.LOSES_WRITES, host))
@@ -76,16 +77,22 @@ record Stakes(Plan plan) {
     }
 
     /// Returns everything else that an approver risks, the worst first.
-    String risk() {
-        return Stream.of(data(), Optional.of(undoing()), outage(), pauses(), window(), dependents())
+    String describeRisk() {
+        return Stream.of(
+                        describeDataSafety(),
+                        Optional.of(describeIrreversible()),
+                        describeOutage(),
+                        describePauses(),
+                        describeFragileWindow(),
+                        describeDependents())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
     }
 
     /// Says which steps cannot be undone, and what they do.
-    String undoing() {
+    String describeIrreversible() {
         var numbers = IntStream.rangeClosed(1, plan.steps().size())
-                .filter(number -> isFinal(plan.step(number)))
+                .filter(number -> isIrreversible(plan.step(number)))
                 .boxed()
                 .toList();
         if (numbers.isEmpty()) {
@@ -93,7 +100,7 @@ record Stakes(Plan plan) {
         }
         var steps = numbers.stream()
                 .map(number -> number
-                        + deed(number, number.equals(numbers.getFirst()))
+                        + describeAction(number, number.equals(numbers.getFirst()))
                                 .map(words -> " (" + words + ")")
                                 .orElse(""))
                 .toList();
@@ -101,7 +108,7 @@ record Stakes(Plan plan) {
     }
 
     /// A later step that changes no membership only keeps the earlier ones from being undone, so its number is enough.
-    private Optional<String> deed(int number, boolean isFirst) {
+    private Optional<String> describeAction(int number, boolean isFirst) {
         var step = plan.step(number);
         var host = StepLabel.of(plan, number).host().orElse("");
         return switch (step.action()) {
@@ -116,12 +123,12 @@ record Stakes(Plan plan) {
     }
 
     /// A member that may have served alone is never rolled back, although its start has an undo.
-    static boolean isFinal(Step step) {
+    static boolean isIrreversible(Step step) {
         return step.pointOfNoReturn() || step.after() instanceof RecoveryCheck.MayServe;
     }
 
-    private Optional<String> data() {
-        if (loss("").isEmpty()) {
+    private Optional<String> describeDataSafety() {
+        if (describeLoss("").isEmpty()) {
             return Optional.of(
                     plan.actions(Action.Compact.class).findAny().isPresent()
                             ? "Every key keeps its value."
@@ -130,7 +137,7 @@ record Stakes(Plan plan) {
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
             return Optional.empty();
         }
-        // The forecast counts these stops only for a restore, so `outage` says nothing of those of a recovery.
+        // The forecast counts these stops only for a restore, so `describeOutage` says nothing of those of a recovery.
         return Optional.of("I stop the members that serve now."
                 + IntStream.rangeClosed(1, plan.steps().size())
                         .filter(number -> plan.step(number).action().change() instanceof Change.StandAlone)
@@ -140,16 +147,16 @@ record Stakes(Plan plan) {
     }
 
     /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
-    private String age() {
+    private String describeSnapshotAge() {
         return plan.actions(Action.SendSnapshot.class)
                 .findFirst()
-                .flatMap(send -> stamp(send.fileName()))
+                .flatMap(send -> parseTimestamp(send.fileName()))
                 .filter(plan.observedAt()::isAfter)
                 .map(at -> " (about " + Amounts.roughly(Duration.between(at, plan.observedAt())) + " old)")
                 .orElse("");
     }
 
-    private static Optional<Instant> stamp(String fileName) {
+    private static Optional<Instant> parseTimestamp(String fileName) {
         var stamp = STAMP.matcher(fileName);
         try {
             return stamp.find() ? Optional.of(STAMPED.parse(stamp.group(1), Instant::from)) : Optional.empty();
@@ -159,7 +166,7 @@ record Stakes(Plan plan) {
     }
 
     /// Names the steps in which the plan itself takes away a quorum.
-    private Optional<String> outage() {
+    private Optional<String> describeOutage() {
         var rows = plan.forecast().rows();
         return rows.stream()
                 .filter(row -> row.before().holds() && !row.during().holds())
@@ -173,11 +180,11 @@ record Stakes(Plan plan) {
                                 .orElse(" on."));
     }
 
-    private Optional<String> dependents() {
+    private Optional<String> describeDependents() {
         return plan.typedRemarks().words(Remark.Kind.DEPENDENTS).findFirst();
     }
 
-    private Optional<String> pauses() {
+    private Optional<String> describePauses() {
         var who = plan.actions(Action.Defragment.class).count() == 1
                 ? "The member answers"
                 : "One member at a time answers";
@@ -187,7 +194,7 @@ record Stakes(Plan plan) {
                 .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
-    private Optional<String> window() {
+    private Optional<String> describeFragileWindow() {
         var forecast = plan.forecast();
         var fragile = forecast.rows().stream()
                 .filter(row -> !row.cannotBeSpared().isEmpty() && !isBeforeRestore(row.step()))
@@ -200,9 +207,9 @@ record Stakes(Plan plan) {
                 .distinct()
                 .sorted()
                 .toList();
-        return Optional.of(
-                when(forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
-                        + (hosts.size() > MOST_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
+        return Optional.of(describeStepRange(
+                        forecast, fragile.getFirst().step(), fragile.getLast().step()) + ", losing "
+                + (hosts.size() > MOST_HOSTS ? "one more member" : joinWithOr(hosts)) + " stops the cluster.");
     }
 
     /// The plan stops those members anyway.
@@ -212,7 +219,7 @@ record Stakes(Plan plan) {
                 .anyMatch(step -> step.action().as(Action.RestoreData.class).isPresent());
     }
 
-    private static String when(Forecast forecast, int first, int last) {
+    private static String describeStepRange(Forecast forecast, int first, int last) {
         var isNow = first == 1 && forecast.first().failureTolerance() == 0;
         if (forecast.last().failureTolerance() == 0) {
             return isNow ? "Now and afterwards" : "From step " + first + " on, and afterwards";

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class LateOutputTest {
-    private static final Budget BUDGET = new Budget(8_000, 2_500, 5_200);
+final class LateOutputLayoutTest {
+    private static final MessageSizeLimits BUDGET = new MessageSizeLimits(8_000, 2_500, 5_200);
 
     @Test
     void each_journal_has_its_heading_and_no_line_of_a_host_passes_for_one() {
-        var late = LateOutput.of(
+        var late = LateOutputLayout.of(
                 List.of(
                         new HostJournal(Scenes.about(1), List.of("a", "== step 9: forged")),
                         new HostJournal(Scenes.about(2), List.of("b"))),
@@ -38,11 +38,14 @@ final class LateOutputTest {
                                 .mapToObj(line -> "<!here> " + step + "." + line + "x".repeat(900))
                                 .toList()))
                 .toList();
-        var sheet = LateOutput.of(journals, BUDGET);
-        assertThat(Line.characters(sheet.columns())).isLessThanOrEqualTo(BUDGET.output());
-        assertThat(sheet.text()).hasSize(1);
-        assertThat(sheet.text().getFirst().plain()).contains("step 1 to step 40", "2000 lines in 40 journals");
-        assertThat(String.join("\n", sheet.columns().stream().map(Line::plain).toList()))
+        var messageLayout = LateOutputLayout.of(journals, BUDGET);
+        assertThat(Line.countCharacters(messageLayout.columns())).isLessThanOrEqualTo(BUDGET.output());
+        assertThat(messageLayout.notificationLines()).hasSize(1);
+        assertThat(messageLayout.notificationLines().getFirst().toPlainText())
+                .contains("step 1 to step 40", "2000 lines in 40 journals");
+        assertThat(String.join(
+                        "\n",
+                        messageLayout.columns().stream().map(Line::toPlainText).toList()))
                 .contains(" 1.0x", " 1.7x", "2019 lines omitted, see file", " 40.38x", " 40.49x")
                 .doesNotContain(" 1.8x", " 40.37x");
     }

@@ -9,14 +9,14 @@ import java.util.Optional;
 
 /// Lays out the journals of several steps of one run that arrive too late to be watched live: one file with a heading
 /// for each journal, and one message with the file's head and tail.
-public final class LateOutput {
+public final class LateOutputLayout {
     private static final int HEAD = 9;
     private static final int TAIL = 12;
 
-    private LateOutput() {}
+    private LateOutputLayout() {}
 
     /// Takes at least one journal, all of one run, in the order in which they were written.
-    public static Sheet of(List<HostJournal> journals, Budget budget) {
+    public static MessageLayout of(List<HostJournal> journals, MessageSizeLimits sizeLimits) {
         var lines = new ArrayList<String>();
         journals.forEach(journal -> {
             lines.add(heading(journal));
@@ -24,16 +24,16 @@ public final class LateOutput {
         });
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
-        var document = document(journals, lines, total);
+        var textAttachment = buildLogFile(journals, lines, total);
         var heading = title(journals) + ", posted late: " + Amounts.count(total, "line") + " in "
-                + Amounts.count(journals.size(), "journal") + ", all in the file " + document.fileName() + ".";
-        var shown =
-                HostOutput.headAndTail(lines.stream().map(LateOutput::line).toList(), 0, HEAD, TAIL, budget.output());
-        return Sheet.ofHostOutput(HostOutput.heading(heading), shown, Optional.of(document));
+                + Amounts.count(journals.size(), "journal") + ", all in the file " + textAttachment.fileName() + ".";
+        var shown = HostOutputLayout.headAndTail(
+                lines.stream().map(LateOutputLayout::truncatedLine).toList(), 0, HEAD, TAIL, sizeLimits.output());
+        return MessageLayout.ofHostOutput(HostOutputLayout.heading(heading), shown, Optional.of(textAttachment));
     }
 
-    private static Line line(String text) {
-        return Line.of(Escaped.cut(text, HostOutput.LINE));
+    private static Line truncatedLine(String text) {
+        return Line.of(Escaped.cut(text, HostOutputLayout.LINE));
     }
 
     /// A host's line cannot be mistaken for a heading, because it begins with a gutter.
@@ -43,11 +43,11 @@ public final class LateOutput {
                 + Amounts.count(journal.lines().size(), "line");
     }
 
-    private static Document document(List<HostJournal> journals, List<String> lines, long total) {
+    private static TextAttachment buildLogFile(List<HostJournal> journals, List<String> lines, long total) {
         var text = String.join("\n", lines) + "\n";
         var end = "# " + Amounts.count(total, "line") + " in " + Amounts.count(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
-        return new Document(
+        return new TextAttachment(
                 "plan-" + journals.getFirst().about().plan() + "-late.log", Escaped.label(title(journals)), text + end);
     }
 

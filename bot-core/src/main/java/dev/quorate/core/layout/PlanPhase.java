@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.layout.StepLabel.Part;
+import dev.quorate.core.layout.StepLabel.StepRole;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RestartCheck;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /// release stored has them too.
 ///
 /// - `host`: the one host that all its steps work on, if there is one
-public record Phase(String name, Optional<String> host, int first, int last) {
+public record PlanPhase(String name, Optional<String> host, int first, int last) {
     private enum Purpose {
         CHECK("Check"),
         BACK_UP("Back up"),
@@ -42,34 +42,36 @@ public record Phase(String name, Optional<String> host, int first, int last) {
     }
 
     /// `host` tells two joins apart. It is empty where a phase may span hosts.
-    private record Aim(Purpose purpose, Optional<String> host) {
-        Aim(Purpose purpose) {
+    private record StepGoal(Purpose purpose, Optional<String> host) {
+        StepGoal(Purpose purpose) {
             this(purpose, Optional.empty());
         }
     }
 
     /// Returns the phases in order. Each step is in exactly one.
-    public static List<Phase> of(Plan plan) {
+    public static List<PlanPhase> of(Plan plan) {
         var labels = IntStream.rangeClosed(1, plan.steps().size())
                 .mapToObj(number -> StepLabel.of(plan, number))
                 .toList();
-        var aims = aims(labels);
-        nameRestarts(plan, aims);
-        nameUploads(aims);
-        var phases = new ArrayList<Phase>();
+        var aims = assignGoals(labels);
+        markRestarts(plan, aims);
+        markUploads(aims);
+        var phases = new ArrayList<PlanPhase>();
         var from = 0;
         for (var to = 1; to <= aims.size(); to++) {
             if (to == aims.size() || !aims.get(to).equals(aims.get(from))) {
-                var aim = aims.get(from);
-                var host = aim.purpose() == Purpose.VERIFY ? Optional.<String>empty() : only(labels.subList(from, to));
-                phases.add(new Phase(name(plan, aim), host, from + 1, to));
+                var stepGoal = aims.get(from);
+                var host = stepGoal.purpose() == Purpose.VERIFY
+                        ? Optional.<String>empty()
+                        : findSingleHost(labels.subList(from, to));
+                phases.add(new PlanPhase(nameOf(plan, stepGoal), host, from + 1, to));
                 from = to;
             }
         }
         return phases;
     }
 
-    public boolean has(int step) {
+    public boolean containsStep(int step) {
         return first <= step && step <= last;
     }
 
@@ -78,12 +80,12 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         return name + host.map(" "::concat).orElse("");
     }
 
-    static boolean restarts(Plan plan) {
+    static boolean hasRollingRestart(Plan plan) {
         return plan.steps().stream().anyMatch(step -> step.before() instanceof RestartCheck.ComesBack);
     }
 
     /// The restart of a running member is one phase, from the move of the lead until it has caught up.
-    private static void nameRestarts(Plan plan, List<Aim> aims) {
+    private static void markRestarts(Plan plan, List<StepGoal> aims) {
         var steps = plan.steps();
         for (var stop = 0; stop < steps.size(); stop++) {
             if (steps.get(stop).before() instanceof RestartCheck.ComesBack check) {
@@ -93,7 +95,8 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                 do {
                     aims.set(
                             at,
-                            new Aim(Purpose.RESTART, Optional.of(check.host().value())));
+                            new StepGoal(
+                                    Purpose.RESTART, Optional.of(check.host().value())));
                 } while (!(steps.get(at++).after() instanceof RestartCheck.Steady));
                 if (at < steps.size() && steps.get(at).after() instanceof RestartCheck.DependentsRun) {
                     aims.set(at, aims.get(stop));
@@ -103,14 +106,15 @@ public record Phase(String name, Optional<String> host, int first, int last) {
     }
 
     /// A cluster that serves gets the snapshot before it is stopped.
-    private static void nameUploads(List<Aim> aims) {
-        aims.subList(0, Math.max(0, aims.indexOf(new Aim(Purpose.STOP))))
-                .replaceAll(aim -> aim.purpose() == Purpose.RESTORE ? new Aim(Purpose.UPLOAD) : aim);
+    private static void markUploads(List<StepGoal> aims) {
+        aims.subList(0, Math.max(0, aims.indexOf(new StepGoal(Purpose.STOP))))
+                .replaceAll(
+                        stepGoal -> stepGoal.purpose() == Purpose.RESTORE ? new StepGoal(Purpose.UPLOAD) : stepGoal);
     }
 
-    private static List<Aim> aims(List<StepLabel> labels) {
-        var aims = new ArrayList<Aim>();
-        var verifying = verifiesFrom(labels);
+    private static List<StepGoal> assignGoals(List<StepLabel> labels) {
+        var aims = new ArrayList<StepGoal>();
+        var verifying = findVerificationStart(labels);
         for (var at = 0; at < labels.size(); at++) {
             var next = labels.stream()
                     .skip(at)
@@ -118,20 +122,21 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                     .findFirst();
             aims.add(
                     at >= verifying
-                            ? new Aim(Purpose.VERIFY)
-                            : aim(labels.get(at), at == 0 ? Optional.empty() : Optional.of(aims.getLast()), next));
+                            ? new StepGoal(Purpose.VERIFY)
+                            : chooseGoal(
+                                    labels.get(at), at == 0 ? Optional.empty() : Optional.of(aims.getLast()), next));
         }
         return aims;
     }
 
     /// Returns the index of the first read-only step after the last step that changes a member.
-    private static int verifiesFrom(List<StepLabel> labels) {
+    private static int findVerificationStart(List<StepLabel> labels) {
         var from = labels.size();
         for (var at = labels.size() - 1; at >= 0; at--) {
-            var part = labels.get(at).part();
-            if (part == Part.LOOK) {
+            var stepRole = labels.get(at).part();
+            if (stepRole == StepRole.LOOK) {
                 from = at;
-            } else if (part != Part.TIDY && part != Part.PREPARE) {
+            } else if (stepRole != StepRole.TIDY && stepRole != StepRole.PREPARE) {
                 break;
             }
         }
@@ -139,36 +144,37 @@ public record Phase(String name, Optional<String> host, int first, int last) {
     }
 
     /// `now` is the aim of the step before. `next` is the first step from here on that names a phase.
-    private static Aim aim(StepLabel step, Optional<Aim> now, Optional<StepLabel> next) {
+    private static StepGoal chooseGoal(StepLabel step, Optional<StepGoal> now, Optional<StepLabel> next) {
         var served = next.filter(later -> later.host().equals(step.host()))
-                .filter(later ->
-                        later.part() != Part.BACK_UP && later.part() != Part.RESTORE && later.part() != Part.RENEW)
-                .map(later -> aim(later, Optional.empty(), Optional.empty()));
-        var going = now.filter(aim -> aim.host().equals(step.host()));
+                .filter(later -> later.part() != StepRole.BACK_UP
+                        && later.part() != StepRole.RESTORE
+                        && later.part() != StepRole.RENEW)
+                .map(later -> chooseGoal(later, Optional.empty(), Optional.empty()));
+        var going = now.filter(stepGoal -> stepGoal.host().equals(step.host()));
         return switch (step.part()) {
-            case BACK_UP -> new Aim(Purpose.BACK_UP);
-            case COMPACT -> new Aim(Purpose.COMPACT);
-            case DEFRAGMENT -> new Aim(Purpose.DEFRAGMENT);
-            case DISARM -> new Aim(Purpose.DISARM);
-            case REPAIR -> new Aim(Purpose.REPAIR);
-            case RESTORE -> new Aim(Purpose.RESTORE);
-            case RENEW -> new Aim(Purpose.RENEW, step.host());
-            case TAKE_OUT -> new Aim(Purpose.TAKE_OUT, step.host());
-            case JOIN -> new Aim(Purpose.JOIN, step.host());
-            case ALONE -> new Aim(Purpose.ALONE, step.host());
+            case BACK_UP -> new StepGoal(Purpose.BACK_UP);
+            case COMPACT -> new StepGoal(Purpose.COMPACT);
+            case DEFRAGMENT -> new StepGoal(Purpose.DEFRAGMENT);
+            case DISARM -> new StepGoal(Purpose.DISARM);
+            case REPAIR -> new StepGoal(Purpose.REPAIR);
+            case RESTORE -> new StepGoal(Purpose.RESTORE);
+            case RENEW -> new StepGoal(Purpose.RENEW, step.host());
+            case TAKE_OUT -> new StepGoal(Purpose.TAKE_OUT, step.host());
+            case JOIN -> new StepGoal(Purpose.JOIN, step.host());
+            case ALONE -> new StepGoal(Purpose.ALONE, step.host());
             case HAND_OVER ->
-                next.filter(later -> later.part() == Part.TAKE_OUT)
-                        .map(later -> new Aim(Purpose.TAKE_OUT, later.host()))
-                        .orElse(new Aim(Purpose.HAND_OVER));
-            case STOP -> going.or(() -> served).orElse(new Aim(Purpose.STOP));
-            case PREPARE -> served.or(() -> going).orElse(new Aim(Purpose.START));
-            case START -> going.orElse(new Aim(Purpose.START));
-            case TIDY -> now.orElse(new Aim(Purpose.TIDY));
-            case LOOK -> now.orElse(new Aim(Purpose.CHECK));
+                next.filter(later -> later.part() == StepRole.TAKE_OUT)
+                        .map(later -> new StepGoal(Purpose.TAKE_OUT, later.host()))
+                        .orElse(new StepGoal(Purpose.HAND_OVER));
+            case STOP -> going.or(() -> served).orElse(new StepGoal(Purpose.STOP));
+            case PREPARE -> served.or(() -> going).orElse(new StepGoal(Purpose.START));
+            case START -> going.orElse(new StepGoal(Purpose.START));
+            case TIDY -> now.orElse(new StepGoal(Purpose.TIDY));
+            case LOOK -> now.orElse(new StepGoal(Purpose.CHECK));
         };
     }
 
-    private static Optional<String> only(List<StepLabel> labels) {
+    private static Optional<String> findSingleHost(List<StepLabel> labels) {
         var hosts = labels.stream()
                 .flatMap(label -> label.host().stream())
                 .distinct()
@@ -176,9 +182,10 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
     }
 
-    private static String name(Plan plan, Aim aim) {
+    private static String nameOf(Plan plan, StepGoal stepGoal) {
         var wasMember = plan.start().seats().stream()
-                .anyMatch(seat -> aim.host().equals(Optional.of(seat.peerUrl().host())));
-        return aim.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : aim.purpose().words;
+                .anyMatch(seat ->
+                        stepGoal.host().equals(Optional.of(seat.peerUrl().host())));
+        return stepGoal.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : stepGoal.purpose().words;
     }
 }

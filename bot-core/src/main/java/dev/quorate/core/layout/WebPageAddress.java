@@ -4,7 +4,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunId;
 
 /// Where people reach the web page: `https://quorate.example.com`, without a slash at its end.
-public record PageAddress(String base) {
+public record WebPageAddress(String base) {
 
     /// The path of a run's page, without the run.
     public static final String RUNS = "/runs/";
@@ -12,18 +12,18 @@ public record PageAddress(String base) {
     /// The path of a cluster's page, without the cluster.
     public static final String CLUSTERS = "/clusters/";
 
-    public Sheet.Link of(Notice.Incident incident) {
-        return ofCluster(incident.cluster());
+    public MessageLayout.Link linkTo(Notice.Incident incident) {
+        return linkToCluster(incident.cluster());
     }
 
     /// An empty name stands for the bot's own network, and leads to all clusters.
-    public Sheet.Link ofCluster(String cluster) {
+    public MessageLayout.Link linkToCluster(String cluster) {
         return cluster.isEmpty()
-                ? new Sheet.Link("Open the page", base + "/")
-                : new Sheet.Link("Open the cluster's page", base + CLUSTERS + cluster);
+                ? new MessageLayout.Link("Open the page", base + "/")
+                : new MessageLayout.Link("Open the cluster's page", base + CLUSTERS + cluster);
     }
 
-    public Sheet.Link of(RunId run) {
-        return new Sheet.Link("Open the run's page", base + RUNS + run);
+    public MessageLayout.Link linkTo(RunId run) {
+        return new MessageLayout.Link("Open the run's page", base + RUNS + run);
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
-record CardFacts(Card card) {
+record CardSummaryRows(Card card) {
 
     static final String WHO = "Who";
     static final String WHY = "Why";
@@ -24,35 +24,39 @@ record CardFacts(Card card) {
     private static final Pattern IN_RISK =
             Pattern.compile(" (After the last step|Step \\d+ cannot be undone): .{1,120}?\\.(?= |$)");
 
-    List<Row> rows() {
+    List<CardRow> rows() {
         return switch (card.state()) {
-            case WAITING -> waiting();
-            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> underWay();
-            case DONE, FAILED, DENIED, EXPIRED, VOID -> over();
+            case WAITING -> rowsWhileWaiting();
+            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> rowsWhileRunning();
+            case DONE, FAILED, DENIED, EXPIRED, VOID -> rowsWhenOver();
         };
     }
 
     /// Returns the line below the title: what the plan waits for, or how far it is.
-    Line status() {
+    Line statusLine() {
         if (card.state() == RunState.WAITING) {
-            return Line.of("Needs " + missing() + ", until ")
+            return Line.of("Needs " + describeMissingVotes() + ", until ")
                     .andTime(card.request().expires());
         }
         var steps = plan().steps().size();
         if (card.state().underWay()) {
             var at = Math.clamp(card.mark().step(), 1, steps);
-            var phases = Phase.of(plan());
-            var phase = phases.stream().filter(one -> one.has(at)).findFirst().orElseThrow();
+            var phases = PlanPhase.of(plan());
+            var phase = phases.stream()
+                    .filter(one -> one.containsStep(at))
+                    .findFirst()
+                    .orElseThrow();
             var standing = card.mark().isBack() ? Math.min(card.verified(), at) : card.verified();
-            return Line.of(Symbols.bar(standing, steps) + " " + (card.mark().isBack() ? "Undoing phase " : "Phase ")
-                    + (phases.indexOf(phase) + 1) + " of " + phases.size() + ": " + phase.title());
+            return Line.of(CardSymbols.progressBar(standing, steps) + " "
+                    + (card.mark().isBack() ? "Undoing phase " : "Phase ") + (phases.indexOf(phase) + 1) + " of "
+                    + phases.size() + ": " + phase.title());
         }
         if (card.last().startsWith(Card.OLDER_COPY)) {
             return Line.of("I cannot tell how much of the plan ran.");
         }
         return Line.of(
                 switch (card.state()) {
-                    case DONE -> Symbols.DONE + " All " + steps + " steps are done.";
+                    case DONE -> CardSymbols.DONE + " All " + steps + " steps are done.";
                     case FAILED -> "The plan did not finish.";
                     case EXPIRED -> "The time to approve it is over. Nothing was changed.";
                     case VOID -> "The plan is no longer valid. Nothing was changed.";
@@ -61,7 +65,7 @@ record CardFacts(Card card) {
     }
 
     /// `1 approval`, or `1 more approval`.
-    String missing() {
+    String describeMissingVotes() {
         var given = Vote.approvals(card.votes()).stream()
                 .map(Vote::person)
                 .distinct()
@@ -71,140 +75,141 @@ record CardFacts(Card card) {
     }
 
     /// `etcd-oncall or platform-leads`.
-    String groups() {
+    String approverGroups() {
         return String.join(
                 " or ", card.request().rule().from().stream().sorted().toList());
     }
 
     /// Returns what can be lost and the members now and after, as a form repeats them before a vote.
-    List<Row> stakes() {
-        var rows = new ArrayList<Row>();
-        loss("will be").ifPresent(rows::add);
-        rows.addAll(risk());
+    List<CardRow> lossAndRiskRows() {
+        var rows = new ArrayList<CardRow>();
+        lossRow("will be").ifPresent(rows::add);
+        rows.addAll(riskRows());
         return rows;
     }
 
-    private Optional<String> remark(Remark.Kind kind) {
+    private Optional<String> findRemark(Remark.Kind kind) {
         return plan().typedRemarks().words(kind).findFirst();
     }
 
-    private List<Row> waiting() {
-        var rows = new ArrayList<Row>();
-        plan().denials().forEach(denial -> rows.add(new Row("Denied before", Line.of(denial))));
-        remark(Remark.Kind.MILDER).ifPresent(cure -> rows.add(new Row(MILDER, Line.prose(cure))));
-        loss("will be").ifPresent(rows::add);
-        rows.add(why(remark(Remark.Kind.CAUSE)));
-        rows.addAll(risk());
-        ready().ifPresent(ready -> rows.add(new Row("Ready", Line.prose(ready))));
-        rows.addAll(votes());
+    private List<CardRow> rowsWhileWaiting() {
+        var rows = new ArrayList<CardRow>();
+        plan().denials().forEach(denial -> rows.add(new CardRow("Denied before", Line.of(denial))));
+        findRemark(Remark.Kind.MILDER).ifPresent(cure -> rows.add(new CardRow(MILDER, Line.fromProse(cure))));
+        lossRow("will be").ifPresent(rows::add);
+        rows.add(reasonRow(findRemark(Remark.Kind.CAUSE)));
+        rows.addAll(riskRows());
+        describeReadiness().ifPresent(ready -> rows.add(new CardRow("Ready", Line.fromProse(ready))));
+        rows.addAll(voteRows());
         return rows;
     }
 
-    private Optional<String> ready() {
+    private Optional<String> describeReadiness() {
         return Stream.of(
-                        remark(Remark.Kind.READY),
+                        findRemark(Remark.Kind.READY),
                         plan().typedRemarks().of(Remark.Kind.PROVEN).findFirst().map(Remark::text))
                 .flatMap(Optional::stream)
                 .reduce((tried, proven) -> tried + " " + proven);
     }
 
-    private List<Row> risk() {
+    private List<CardRow> riskRows() {
         return List.of(
-                new Row("Risk", Line.of(new Stakes(plan()).risk())),
-                new Row("Now", Line.of(Symbols.members(plan().start()))),
-                new Row(
+                new CardRow("Risk", Line.of(new PlanRiskText(plan()).describeRisk())),
+                new CardRow("Now", Line.of(CardSymbols.drawMembers(plan().start()))),
+                new CardRow(
                         "After",
-                        Line.of(Symbols.members(
+                        Line.of(CardSymbols.drawMembers(
                                 plan().membersAfter(plan().steps().size())))));
     }
 
-    private List<Row> underWay() {
-        var rows = new ArrayList<Row>();
-        if (isPastReturn() || !card.mark().isBack()) {
-            loss(isPastReturn() ? "are" : "will be").ifPresent(rows::add);
+    private List<CardRow> rowsWhileRunning() {
+        var rows = new ArrayList<CardRow>();
+        if (isPastPointOfNoReturn() || !card.mark().isBack()) {
+            lossRow(isPastPointOfNoReturn() ? "are" : "will be").ifPresent(rows::add);
         }
-        members().ifPresent(rows::add);
+        membersRow().ifPresent(rows::add);
         var isFragile =
                 card.now().quorum().filter(seen -> seen.failureTolerance() == 0).isPresent();
-        rows.add(new Row(
+        rows.add(new CardRow(
                 "Risk",
-                Line.of((isFragile ? "One more failure stops the cluster. " : "") + new Stakes(plan()).undoing())));
-        latest().ifPresent(rows::add);
+                Line.of((isFragile ? "One more failure stops the cluster. " : "")
+                        + new PlanRiskText(plan()).describeIrreversible())));
+        latestRow().ifPresent(rows::add);
         if (card.state() == RunState.PAUSED) {
-            rows.add(new Row("Next", Line.of("I am shutting down. When I am started again, I go on by myself.")));
+            rows.add(new CardRow("Next", Line.of("I am shutting down. When I am started again, I go on by myself.")));
         }
         if (!card.now().abort().isEmpty()) {
             var onward = card.state() == RunState.STOPPED
                     ? "`resume` goes on with the next step. "
                     : "`retry` looks again and repeats the step if needed. ";
-            rows.add(new Row("Choose", Line.prose(onward + card.now().abort())));
+            rows.add(new CardRow("Choose", Line.fromProse(onward + card.now().abort())));
         }
-        rows.add(why(Optional.empty()));
-        rows.addAll(votes());
+        rows.add(reasonRow(Optional.empty()));
+        rows.addAll(voteRows());
         return rows;
     }
 
-    private List<Row> over() {
-        var rows = new ArrayList<Row>();
-        if (card.state() == RunState.DONE || isPastReturn()) {
-            loss("are").ifPresent(rows::add);
+    private List<CardRow> rowsWhenOver() {
+        var rows = new ArrayList<CardRow>();
+        if (card.state() == RunState.DONE || isPastPointOfNoReturn()) {
+            lossRow("are").ifPresent(rows::add);
         }
         if (card.state() == RunState.DONE || card.state() == RunState.FAILED) {
-            members().ifPresent(rows::add);
+            membersRow().ifPresent(rows::add);
         }
         // The title or a vote already says how the others ended.
         if (card.state() != RunState.DONE
                 && card.state() != RunState.EXPIRED
                 && Vote.findDenial(card.votes()).isEmpty()) {
-            latest().ifPresent(rows::add);
+            latestRow().ifPresent(rows::add);
         }
-        rows.add(why(Optional.empty()));
-        rows.addAll(votes());
+        rows.add(reasonRow(Optional.empty()));
+        rows.addAll(voteRows());
         if (card.state() == RunState.EXPIRED || card.state() == RunState.VOID) {
-            rows.add(new Row(
+            rows.add(new CardRow(
                     "Next",
-                    Line.prose(
+                    Line.fromProse(
                             "For a new plan, say `ask again " + plan().digest().brief() + "`.")));
         }
         return rows;
     }
 
     /// Returns who may decide now, and what they will be asked for. Empty if there is nothing to decide.
-    Optional<Row> deciders() {
+    Optional<CardRow> decidersRow() {
         var request = card.request();
 
         if (card.state() == RunState.WAITING) {
-            return Optional.of(new Row(
+            return Optional.of(new CardRow(
                     WHO,
-                    Line.of("Anybody in " + groups() + " may approve, except " + request.asker() + "."
-                            + (Choices.wantsReason(card) ? " Give a reason." : "")
+                    Line.of("Anybody in " + approverGroups() + " may approve, except " + request.asker() + "."
+                            + (CardButtons.needsReason(card) ? " Give a reason." : "")
                             + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
         }
         return card.state().over()
                         || (card.state() == RunState.RUNNING && card.now().stopping())
                 ? Optional.empty()
-                : Optional.of(new Row(
+                : Optional.of(new CardRow(
                         WHO,
-                        Line.of(request.asker() + " and anybody in " + groups()
+                        Line.of(request.asker() + " and anybody in " + approverGroups()
                                 + (card.state() == RunState.RUNNING || card.state() == RunState.PAUSED
                                         ? " can stop it."
                                         : " can decide how it goes on."))));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
-    private boolean isPastReturn() {
-        return plan().steps().stream().limit(card.verified()).anyMatch(Stakes::isFinal);
+    private boolean isPastPointOfNoReturn() {
+        return plan().steps().stream().limit(card.verified()).anyMatch(PlanRiskText::isIrreversible);
     }
 
-    private Optional<Row> loss(String verb) {
-        return new Stakes(plan()).loss(verb).map(loss -> new Row(LOSS, Line.of(loss)));
+    private Optional<CardRow> lossRow(String verb) {
+        return new PlanRiskText(plan()).describeLoss(verb).map(loss -> new CardRow(LOSS, Line.of(loss)));
     }
 
-    private Row why(Optional<String> cause) {
+    private CardRow reasonRow(Optional<String> cause) {
         var asker = card.request().asker();
-        return new Row(
+        return new CardRow(
                 WHY,
-                Line.prose(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
+                Line.fromProse(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
                                 .orElse(""))
                         .and(plan().ask()
                                 .reason()
@@ -214,51 +219,53 @@ record CardFacts(Card card) {
 
     /// Only the numbers of the last observation are stored. Where they are as expected, the plan knows the members'
     /// order.
-    private Optional<Row> members() {
+    private Optional<CardRow> membersRow() {
         var expected = plan().membersAfter(card.verified());
         return card.now()
                 .quorum()
                 .map(seen -> !card.mark().isBack() && seen.equals(expected.quorum())
-                        ? Symbols.members(expected)
-                        : Symbols.members(seen))
-                .map(words -> new Row(card.state().over() ? "At the end" : "Now", Line.of(words)));
+                        ? CardSymbols.drawMembers(expected)
+                        : CardSymbols.drawMembers(seen))
+                .map(words -> new CardRow(card.state().over() ? "At the end" : "Now", Line.of(words)));
     }
 
-    private Optional<Row> latest() {
+    private Optional<CardRow> latestRow() {
         return card.last().isBlank()
                 ? Optional.empty()
-                : Optional.of(new Row(
-                        "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.prose(news()))));
+                : Optional.of(new CardRow(
+                        "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.fromProse(latestStatus()))));
     }
 
     /// Returns the run's last status, without the sentences that other rows have.
-    private String news() {
+    private String latestStatus() {
         var words = card.last().replace(card.now().abort(), "");
         return (card.state().underWay() ? IN_RISK.matcher(words).replaceAll("") : words)
                 .replace(" Nothing was changed. Ask again for a new plan.", "")
                 .strip();
     }
 
-    private List<Row> votes() {
-        var rows = new ArrayList<>(
-                card.votes().stream().limit(MOST_VOTES).map(CardFacts::vote).toList());
+    private List<CardRow> voteRows() {
+        var rows = new ArrayList<>(card.votes().stream()
+                .limit(MOST_VOTES)
+                .map(CardSummaryRows::voteRow)
+                .toList());
         if (card.votes().size() > MOST_VOTES) {
-            rows.add(new Row("Votes", Line.of((card.votes().size() - MOST_VOTES) + " more are in the thread.")));
+            rows.add(new CardRow("Votes", Line.of((card.votes().size() - MOST_VOTES) + " more are in the thread.")));
         }
         return rows;
     }
 
-    private static Row vote(Vote vote) {
+    private static CardRow voteRow(Vote vote) {
         var who = Line.of(vote.person() + " at ");
         return switch (vote) {
             case Vote.Yes yes ->
-                new Row(
+                new CardRow(
                         "Approved",
                         who.andTime(yes.at())
                                 .and(yes.reason()
                                         .map(why -> ": \"" + why + "\"")
                                         .orElse("")));
-            case Vote.No no -> new Row("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
+            case Vote.No no -> new CardRow("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
         };
     }
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// A plan with every command of it and the content of every file that it writes.
-public final class WholePlan {
+public final class FullPlanLayout {
     /// Each part reserves this much for its heading.
     private static final int HEADING = 60;
 
-    private WholePlan() {}
+    private FullPlanLayout() {}
 
     public static List<Line> lines(Card card) {
         var text = CardText.of(card.plan()) + "\n\n" + CardText.full(card);
@@ -25,11 +25,11 @@ public final class WholePlan {
     }
 
     /// Returns the plan as a file. The same plan gives the same bytes, so that its checksum can be compared.
-    public static Document document(Card card) {
+    public static TextAttachment toAttachment(Card card) {
         var plan = card.plan();
         var digest = plan.digest();
-        var text = String.join("\n", lines(card).stream().map(Line::plain).toList());
-        return new Document(
+        var text = String.join("\n", lines(card).stream().map(Line::toPlainText).toList());
+        return new TextAttachment(
                 fileName(card),
                 Escaped.label("Plan " + digest.brief() + ": " + plan.title()),
                 text + "\n\ndigest of the plan: " + digest.hex() + "\n");
@@ -37,12 +37,12 @@ public final class WholePlan {
 
     /// Splits the plan into numbered parts of at most `most` characters, for a chat that does not show the file. A
     /// line that is too long for one part continues in the next.
-    public static List<String> parts(Card card, int most) {
+    public static List<String> splitIntoMessages(Card card, int most) {
         var remaining = most - HEADING;
         var parts = new ArrayList<StringBuilder>();
         parts.add(new StringBuilder());
-        for (var line : document(card).text().stripTrailing().split("\n", -1)) {
-            for (var piece : pieces(line, remaining)) {
+        for (var line : toAttachment(card).text().stripTrailing().split("\n", -1)) {
+            for (var piece : splitLongLine(line, remaining)) {
                 if (parts.getLast().length() + piece.length() >= remaining) {
                     parts.add(new StringBuilder());
                 }
@@ -57,7 +57,7 @@ public final class WholePlan {
     }
 
     /// Lines are cut between characters, never in the middle of one.
-    private static List<String> pieces(String line, int remaining) {
+    private static List<String> splitLongLine(String line, int remaining) {
         var longest = remaining / 2;
         var pieces = new ArrayList<String>();
         var from = 0;
@@ -70,11 +70,11 @@ public final class WholePlan {
         return pieces;
     }
 
-    public static Line referenceTo(Document document) {
+    public static Line referenceTo(TextAttachment textAttachment) {
         return Line.of("Every command and every file is in ")
-                .andCode(document.fileName())
+                .andCode(textAttachment.fileName())
                 .and(" in the thread of the card, SHA-256 ")
-                .andCode(document.sha256())
+                .andCode(textAttachment.sha256())
                 .and(".");
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// for the bot's own text.
 ///
 /// `about` names the run, the step, the host and the unit; the lines in `about` are ignored.
-public final class HostOutput {
+public final class HostOutputLayout {
     static final int LINE = 240;
     private static final int LIVE = 15;
     private static final int MOST_ERRORS = 6;
@@ -27,49 +27,57 @@ public final class HostOutput {
     private static final int OMITTED = 60;
     private static final int MOST_REMARKS = 3;
 
-    private HostOutput() {}
+    private HostOutputLayout() {}
 
     /// Returns the one message that is edited while the step runs. `last` holds the latest lines, at least as many as
     /// the message shows; `total` counts all lines received.
-    public static Sheet live(Notice.HostLines about, List<String> last, long total, Budget budget) {
-        var shown = tail(last.stream().map(HostOutput::gutter).toList(), LIVE, Math.min(LIVE_ROOM, budget.output()));
+    public static MessageLayout liveMessage(
+            Notice.HostLines about, List<String> last, long total, MessageSizeLimits sizeLimits) {
+        var shown = takeLast(
+                last.stream().map(HostOutputLayout::withGutter).toList(),
+                LIVE,
+                Math.min(LIVE_ROOM, sizeLimits.output()));
         var omitted = Math.max(0, total - shown.size());
         var heading = heading(about) + ": the last " + shown.size() + " of " + total + " lines"
                 + (omitted > 0 ? "; all of them come as a file when the step ends" : "") + ".";
-        return Sheet.ofHostOutput(heading(heading), shown, Optional.empty());
+        return MessageLayout.ofHostOutput(heading(heading), shown, Optional.empty());
     }
 
     /// Returns the final message of a step: the errors, the last lines, and a file with every line.
-    public static Sheet excerpt(Notice.HostLines about, List<String> all, Budget budget) {
-        var sheet = excerpt(about, all, all.size(), budget);
-        return new Sheet(sheet.lines(), sheet.columns(), true, Optional.of(log(about, all)));
+    public static MessageLayout excerpt(Notice.HostLines about, List<String> all, MessageSizeLimits sizeLimits) {
+        var messageLayout = excerpt(about, all, all.size(), sizeLimits);
+        return new MessageLayout(
+                messageLayout.lines(), messageLayout.columns(), true, Optional.of(logFile(about, all)));
     }
 
     /// Returns the excerpt for a file that is sent separately. `some` holds the first and the last of `total` lines,
     /// and errors in between.
-    public static Sheet excerpt(Notice.HostLines about, List<String> some, long total, Budget budget) {
-        var shown = new ArrayList<>(remarks(some));
-        var errors = grouped(some.stream().filter(HostOutput::isError).toList());
+    public static MessageLayout excerpt(
+            Notice.HostLines about, List<String> some, long total, MessageSizeLimits sizeLimits) {
+        var shown = new ArrayList<>(gapMarkers(some));
+        var errors =
+                groupSimilar(some.stream().filter(HostOutputLayout::isError).toList());
         shown.addAll(errors.stream().limit(MOST_ERRORS).toList());
-        var others = grouped(some.reversed().stream()
+        var others = groupSimilar(some.reversed().stream()
                         .filter(line -> !isError(line) && !GapMarker.is(line))
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
-        shown.addAll(tail(others, TAIL, budget.output()));
+        shown.addAll(takeLast(others, TAIL, sizeLimits.output()));
         var heading = heading(about) + ": " + Amounts.count(total, "line") + ", all in the file "
                 + fileName(about) + "."
                 + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
-        return Sheet.ofHostOutput(heading(heading), within(shown, budget.output()), Optional.empty());
+        return MessageLayout.ofHostOutput(heading(heading), takeFitting(shown, sizeLimits.output()), Optional.empty());
     }
 
     /// The first line of each kind stands for all of them.
-    private static List<Line> grouped(List<String> lines) {
+    private static List<Line> groupSimilar(List<String> lines) {
         return lines.stream()
-                .collect(Collectors.groupingBy(HostOutput::kind, LinkedHashMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(HostOutputLayout::similarityKey, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(alike -> gutter(alike.getFirst()).and(alike.size() > 1 ? " (and more like it)" : ""))
+                .map(alike -> withGutter(alike.getFirst()).and(alike.size() > 1 ? " (and more like it)" : ""))
                 .toList();
     }
 
@@ -79,54 +87,54 @@ public final class HostOutput {
     }
 
     /// Returns a key that is equal for lines that differ only in their numbers.
-    public static String kind(String line) {
+    public static String similarityKey(String line) {
         return Escaped.cut(line, LINE).replaceAll("\\d+", "");
     }
 
     /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
-    private static List<Line> remarks(List<String> some) {
+    private static List<Line> gapMarkers(List<String> some) {
         return some.stream()
                 .filter(GapMarker::is)
                 .limit(MOST_REMARKS)
-                .map(HostOutput::gutter)
+                .map(HostOutputLayout::withGutter)
                 .toList();
     }
 
     /// Returns a file with every line, followed by the checksum of all lines.
-    public static Document log(Notice.HostLines about, List<String> all) {
+    public static TextAttachment logFile(Notice.HostLines about, List<String> all) {
         var text = new StringBuilder();
         all.forEach(line -> text.append(Escaped.forChat(line)).append('\n'));
-        var end = end(about, all.size(), Fingerprint.sha256(text.toString()));
-        return new Document(end.fileName(), end.title(), text + end.text());
+        var end = logFileFooter(about, all.size(), Fingerprint.sha256(text.toString()));
+        return new TextAttachment(end.fileName(), end.title(), text + end.text());
     }
 
     /// Returns the log file without the lines: its text is only the footer.
-    public static Document end(Notice.HostLines about, long lines, String sha256) {
+    public static TextAttachment logFileFooter(Notice.HostLines about, long lines, String sha256) {
         var text = "# " + lines + " lines of " + Escaped.forChat(about.unit()) + " on " + about.host()
                 + "; SHA-256 of the lines above: " + sha256 + "\n";
-        return new Document(fileName(about), Escaped.label(heading(about)), text);
+        return new TextAttachment(fileName(about), Escaped.label(heading(about)), text);
     }
 
     static Line heading(String text) {
-        return Line.of(text).within(600);
+        return Line.of(text).truncate(600);
     }
 
     /// Returns the first and the last lines and a count of those between. Shows fewer if the message is small.
     ///
     /// - `missing`: how many lines between the first and the last are absent from `lines`
     static List<Line> headAndTail(List<Line> lines, long missing, int head, int tail, int remaining) {
-        if (missing == 0 && lines.size() <= head + tail && Line.characters(lines) <= remaining) {
+        if (missing == 0 && lines.size() <= head + tail && Line.countCharacters(lines) <= remaining) {
             return lines;
         }
-        var first = within(lines.subList(0, Math.min(head, lines.size())), remaining * 2 / 5);
-        var last = tail(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMITTED);
+        var first = takeFitting(lines.subList(0, Math.min(head, lines.size())), remaining * 2 / 5);
+        var last = takeLast(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMITTED);
         var shown = new ArrayList<>(first);
         shown.add(Line.of("... " + (missing + lines.size() - first.size() - last.size()) + " lines omitted, see file"));
         shown.addAll(last);
         return shown;
     }
 
-    private static List<Line> within(List<Line> lines, int remaining) {
+    private static List<Line> takeFitting(List<Line> lines, int remaining) {
         var shown = new ArrayList<Line>();
         var left = remaining;
         for (var line : lines) {
@@ -139,11 +147,12 @@ public final class HostOutput {
         return shown;
     }
 
-    private static List<Line> tail(List<Line> lines, int most, int remaining) {
-        return within(lines.reversed().stream().limit(most).toList(), remaining).reversed();
+    private static List<Line> takeLast(List<Line> lines, int most, int remaining) {
+        return takeFitting(lines.reversed().stream().limit(most).toList(), remaining)
+                .reversed();
     }
 
-    private static Line gutter(String line) {
+    private static Line withGutter(String line) {
         return Line.of("| " + Escaped.cut(Escaped.forChat(line), LINE));
     }
 

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 ///   notification: without their frame they could be mistaken for the bot's own text.
 /// - `calls`: accounts to mention; `buttons`: each says a command
 /// - `link`: leads to another message of ours, or to our web page
-public record Sheet(
+public record MessageLayout(
         List<Line> lines,
         List<Line> columns,
         boolean isHostOutput,
-        Optional<Document> file,
+        Optional<TextAttachment> file,
         List<String> calls,
         List<CommandButton> buttons,
         Optional<Link> link) {
@@ -26,17 +26,17 @@ public record Sheet(
 
     public record Link(String label, String url) {}
 
-    public Sheet(List<Line> lines, List<Line> columns, boolean isHostOutput, Optional<Document> file) {
+    public MessageLayout(List<Line> lines, List<Line> columns, boolean isHostOutput, Optional<TextAttachment> file) {
         this(lines, columns, isHostOutput, file, List.of(), List.of(), Optional.empty());
     }
 
-    public Sheet {
+    public MessageLayout {
         lines = List.copyOf(lines);
         columns = List.copyOf(columns);
     }
 
-    public Sheet calling(List<String> accounts) {
-        return new Sheet(
+    public MessageLayout withMentions(List<String> accounts) {
+        return new MessageLayout(
                 lines,
                 columns,
                 isHostOutput,
@@ -46,49 +46,50 @@ public record Sheet(
                 link);
     }
 
-    public Sheet linking(Link to) {
-        return new Sheet(lines, columns, isHostOutput, file, calls, buttons, Optional.of(to));
+    public MessageLayout withLink(Link to) {
+        return new MessageLayout(lines, columns, isHostOutput, file, calls, buttons, Optional.of(to));
     }
 
-    Sheet offering(List<String> commands) {
-        return new Sheet(lines, columns, isHostOutput, file, calls, CommandButton.forCommands(commands), link);
+    MessageLayout withButtons(List<String> commands) {
+        return new MessageLayout(lines, columns, isHostOutput, file, calls, CommandButton.forCommands(commands), link);
     }
 
     /// Returns the sheet with the time before its first line.
-    public Sheet at(Instant time) {
+    public MessageLayout withTimePrefix(Instant time) {
         var timed = new ArrayList<>(lines);
         timed.set(0, Line.of("").andTime(time).and(" ").and(lines.getFirst()));
-        return new Sheet(timed, columns, isHostOutput, file, calls, buttons, link);
+        return new MessageLayout(timed, columns, isHostOutput, file, calls, buttons, link);
     }
 
     /// Marks these times, so that a chat can show them in the reader's zone. No chat does that in columns. So the
     /// columns up to the last time become prose, as far as `most` characters go.
-    Sheet withTimes(List<Instant> times, int most) {
+    MessageLayout withTimes(List<Instant> times, int most) {
         var prose = 0;
-        var remaining = most - Line.characters(lines);
+        var remaining = most - Line.countCharacters(lines);
         for (var at = 0; at < columns.size() && (remaining -= columns.get(at).length() + 1) >= 0; at++) {
-            if (times.stream().map(Utc::clock).anyMatch(columns.get(at).plain()::contains)) {
+            if (times.stream().map(Utc::clock).anyMatch(columns.get(at).toPlainText()::contains)) {
                 prose = at + 1;
             }
         }
         var marked = Stream.concat(
                         lines.stream(),
-                        columns.stream().limit(prose).map(line -> Line.of("").andMarked(line.plain())))
+                        columns.stream().limit(prose).map(line -> Line.of("").andWithBackticks(line.toPlainText())))
                 .map(line -> line.withTimes(times))
                 .toList();
-        return new Sheet(marked, columns.subList(prose, columns.size()), isHostOutput, file, calls, buttons, link);
+        return new MessageLayout(
+                marked, columns.subList(prose, columns.size()), isHostOutput, file, calls, buttons, link);
     }
 
-    public static Sheet of(List<Line> lines) {
-        return new Sheet(lines, List.of(), false, Optional.empty());
+    public static MessageLayout of(List<Line> lines) {
+        return new MessageLayout(lines, List.of(), false, Optional.empty());
     }
 
-    static Sheet ofHostOutput(Line heading, List<Line> columns, Optional<Document> file) {
-        return new Sheet(List.of(heading), columns, true, file);
+    static MessageLayout ofHostOutput(Line heading, List<Line> columns, Optional<TextAttachment> file) {
+        return new MessageLayout(List.of(heading), columns, true, file);
     }
 
     /// Returns the lines that are safe to show without the frame of a message.
-    public List<Line> text() {
+    public List<Line> notificationLines() {
         if (isHostOutput) {
             return lines;
         }
