@@ -1,6 +1,6 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.network.JavaDefaults;
+import dev.quorate.core.network.JavaProxyDefaults;
 import dev.quorate.deploy.cli.Cli;
 import dev.quorate.deploy.wiring.SystemResolver;
 
@@ -10,7 +10,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         SystemResolver.outlastOutages();
-        JavaDefaults.correct();
+        JavaProxyDefaults.correct();
         System.exit(new Cli(System.out, System.err).run(arguments));
     }
 }

@@ -77,8 +77,8 @@ final class HttpCalls implements AutoCloseable {
         this.clock = clock;
         this.brake = brake;
         this.isDirect = isDirect;
-        http = network.client()
-                .proxy(isDirect ? HttpClient.Builder.NO_PROXY : network.selector())
+        http = network.newClient()
+                .proxy(isDirect ? HttpClient.Builder.NO_PROXY : network.proxySelector())
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(TO_CONNECT)
                 .build();
@@ -143,7 +143,7 @@ final class HttpCalls implements AutoCloseable {
     }
 
     private AwsAnswer once(Request request, byte[] spare) throws IOException, ExecutionException, InterruptedException {
-        var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.request(request.url()))
+        var built = (isDirect ? HttpRequest.newBuilder(request.url()) : network.newRequest(request.url()))
                 .method(request.method(), publisher(request.body()));
         for (var header : request.headers().entrySet()) {
             // Java's own complaint would quote the value.

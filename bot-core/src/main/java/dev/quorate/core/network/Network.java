@@ -22,13 +22,13 @@ import javax.net.ssl.X509TrustManager;
 /// Decides how a service on the web is reached: through which proxy, and trusting which authorities. It is handed to
 /// each client and changes no default of Java, so etcd and SSH cannot get a proxy from it.
 public final class Network {
-    private final Proxies proxies;
+    private final WebProxySelector proxies;
     private final X509TrustManager trust;
     private final SSLContext tls;
 
-    private Network(Proxies proxies, X509ExtendedTrustManager authorities) {
+    private Network(WebProxySelector proxies, X509ExtendedTrustManager authorities) {
         this.proxies = proxies;
-        trust = new ExplainedTrust(authorities);
+        trust = new ExplainingTrust(authorities);
         try {
             tls = SSLContext.getInstance("TLS");
             tls.init(null, new TrustManager[] {trust}, null);
@@ -38,18 +38,20 @@ public final class Network {
     }
 
     /// Reads the proxies and the machine's authorities. `caFile` has more authorities.
-    public static Network of(Map<String, String> environment, Optional<Path> caFile) throws Blocked {
-        return new Network(Proxies.of(environment), Authorities.of(environment, Authorities.BUNDLES, caFile));
+    public static Network of(Map<String, String> environment, Optional<Path> caFile) throws ConnectionBlocked {
+        return new Network(
+                WebProxySelector.of(environment),
+                CertificateAuthorities.buildTrustManager(environment, CertificateAuthorities.BUNDLES, caFile));
     }
 
     /// Uses only Java's own settings.
     public static Network ofJava() {
-        return new Network(Proxies.NONE, Authorities.ofJava());
+        return new Network(WebProxySelector.NONE, CertificateAuthorities.javaDefaultTrust());
     }
 
     /// `https` and `wss` take `HTTPS_PROXY`; `http` and `ws` take `HTTP_PROXY`.
     public Optional<WebProxy> proxyFor(URI url) {
-        return proxies.to(Destination.of(url));
+        return proxies.proxyFor(Destination.of(url));
     }
 
     /// Returns the value of the header `Proxy-Authorization`, if the URL's proxy has a login.
@@ -57,45 +59,45 @@ public final class Network {
         return proxyFor(url).flatMap(WebProxy::authorization);
     }
 
-    public ProxySelector selector() {
+    public ProxySelector proxySelector() {
         return proxies;
     }
 
-    public SSLContext tls() {
+    public SSLContext sslContext() {
         return tls;
     }
 
-    public X509TrustManager trust() {
+    public X509TrustManager trustManager() {
         return trust;
     }
 
     /// Returns a builder for Java's HTTP client. Its requests must be built by this class too.
-    public HttpClient.Builder client() {
+    public HttpClient.Builder newClient() {
         return HttpClient.newBuilder().proxy(proxies).sslContext(tls);
     }
 
     /// Returns a request builder with the proxy's login. Java's client gives that header to the proxy alone.
-    public HttpRequest.Builder request(URI url) {
+    public HttpRequest.Builder newRequest(URI url) {
         var request = HttpRequest.newBuilder(url);
         proxyLogin(url).ifPresent(login -> request.header("Proxy-Authorization", login));
         return request;
     }
 
     /// Opens a connection, through the proxy's tunnel and with TLS where the URL needs them. Each of the waits ends
-    /// after `within`. Throws `Blocked` if the proxy or the certificate is the cause.
+    /// after `within`. Throws `ConnectionBlocked` if the proxy or the certificate is the cause.
     public Socket connect(URI url, Duration within) throws IOException {
         var target = Destination.of(url);
-        var proxy = proxies.to(target);
+        var proxy = proxies.proxyFor(target);
         var millis = Math.toIntExact(within.toMillis());
         var socket = new Socket();
         try {
             if (proxy.isPresent()) {
-                new ProxyRequest(proxy.get(), target, within).tunnel(socket);
+                new ProxyRequest(proxy.get(), target, within).openTunnel(socket);
             } else {
                 socket.connect(new InetSocketAddress(target.host(), target.port()), millis);
             }
             socket.setSoTimeout(millis);
-            var open = target.isTls() ? secured(socket, target) : socket;
+            var open = target.isTls() ? startTls(socket, target) : socket;
             open.setSoTimeout(0);
             return open;
         } catch (IOException | RuntimeException e) {
@@ -105,18 +107,18 @@ public final class Network {
     }
 
     /// Tries the way that a client would take to this URL, and sends the service no secret. Throws as `connect` does.
-    public void tryOut(URI url, Duration within) throws IOException {
+    public void testConnection(URI url, Duration within) throws IOException {
         var proxy = proxyFor(url);
         if (proxy.isPresent() && "http".equalsIgnoreCase(url.getScheme())) {
             try (var socket = new Socket()) {
-                new ProxyRequest(proxy.get(), Destination.of(url), within).tryPlain(socket);
+                new ProxyRequest(proxy.get(), Destination.of(url), within).testPlainHttp(socket);
             }
         } else {
             connect(url, within).close();
         }
     }
 
-    private Socket secured(Socket plain, Destination target) throws IOException {
+    private Socket startTls(Socket plain, Destination target) throws IOException {
         var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, target.host(), target.port(), true);
         var parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -125,8 +127,8 @@ public final class Network {
             socket.startHandshake();
             return socket;
         } catch (SSLHandshakeException e) {
-            throw e.getCause() instanceof ExplainedTrust.Refused refused
-                    ? new Blocked(target + ": " + refused.getMessage(), refused.instead)
+            throw e.getCause() instanceof ExplainingTrust.CertificateRefused refused
+                    ? new ConnectionBlocked(target + ": " + refused.getMessage(), refused.instead)
                     : e;
         }
     }

@@ -15,26 +15,26 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
     private static final int LONGEST_HEAD = 16 << 10;
 
     /// Connects the socket to the proxy, and has the proxy pass it on to the target.
-    void tunnel(Socket socket) throws Blocked {
-        var status = ask(socket, "CONNECT " + target);
+    void openTunnel(Socket socket) throws ConnectionBlocked {
+        var status = send(socket, "CONNECT " + target);
         if (status >= 500) {
-            throw new Blocked(
+            throw new ConnectionBlocked(
                     proxy + " cannot reach " + target + " (HTTP " + status + ")",
                     "check that address. If it is inside your network, add " + target.host() + " to NO_PROXY");
         }
         if (status / 100 != 2) {
-            throw new Blocked(
+            throw new ConnectionBlocked(
                     proxy + " does not allow " + target + " (HTTP " + status + ")",
                     "have it allowed there. If it is inside your network, add " + target.host() + " to NO_PROXY");
         }
     }
 
     /// Plain HTTP takes no tunnel. Any answer but a demand for a login may be the target's own.
-    void tryPlain(Socket socket) throws Blocked {
-        var _ = ask(socket, "HEAD http://" + target + "/");
+    void testPlainHttp(Socket socket) throws ConnectionBlocked {
+        var _ = send(socket, "HEAD http://" + target + "/");
     }
 
-    private int ask(Socket socket, String request) throws Blocked {
+    private int send(Socket socket, String request) throws ConnectionBlocked {
         String head;
         try {
             socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), Math.toIntExact(within.toMillis()));
@@ -45,9 +45,9 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
                                             .orElse("")
                                     + "\r\n")
                             .getBytes(StandardCharsets.UTF_8));
-            head = head(socket);
+            head = readHead(socket);
         } catch (IOException e) {
-            throw new Blocked(
+            throw new ConnectionBlocked(
                     proxy
                             + (e instanceof UnknownHostException
                                     ? " is not known to DNS"
@@ -56,12 +56,12 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
         }
         var line = STATUS.matcher(head);
         if (!line.lookingAt()) {
-            throw new Blocked(proxy + " does not answer as a plain HTTP proxy", "correct " + proxy.setting());
+            throw new ConnectionBlocked(proxy + " does not answer as a plain HTTP proxy", "correct " + proxy.setting());
         }
         var status = Integer.parseInt(line.group(1));
         // tinyproxy answers a wrong password with 401.
         if (status == 407 || (status == 401 && request.startsWith("CONNECT"))) {
-            throw new Blocked(
+            throw new ConnectionBlocked(
                     proxy + (proxy.login().isPresent() ? " refuses the user and password" : " asks for a login"),
                     "write " + proxy.setting() + "=http://USER:PASSWORD@HOST:PORT. The proxy must accept Basic logins");
         }
@@ -69,7 +69,7 @@ record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
     }
 
     /// Reads byte by byte, because what follows the head belongs to the tunnel.
-    private String head(Socket socket) throws IOException {
+    private String readHead(Socket socket) throws IOException {
         var end = System.nanoTime() + within.toNanos();
         var head = new StringBuilder();
         while (head.length() < LONGEST_HEAD && head.indexOf("\r\n\r\n", head.length() - 4) < 0) {

@@ -21,33 +21,34 @@ public record WebProxy(String host, int port, Optional<Login> login, String sett
         }
     }
 
-    static WebProxy parse(String setting, String value) throws Blocked {
+    static WebProxy parse(String setting, String value) throws ConnectionBlocked {
         var example =
                 "write " + setting + "=http://proxy.example.com:3128, with USER:PASSWORD@ before the host if needed";
         var form = FORM.matcher(value);
         if (!form.matches()) {
-            throw new Blocked(setting + " is not the address of a proxy", example);
+            throw new ConnectionBlocked(setting + " is not the address of a proxy", example);
         }
         var scheme = Optional.ofNullable(form.group("scheme")).orElse("http").toLowerCase(Locale.ROOT);
-        var login = Optional.ofNullable(form.group("login")).map(WebProxy::login);
+        var login = Optional.ofNullable(form.group("login")).map(WebProxy::parseLogin);
         // `https://` is mostly a slip for a plain proxy. If it is meant, a password must not travel without TLS.
         if (!scheme.equals("http") && !(scheme.equals("https") && login.isEmpty())) {
-            throw new Blocked(setting + " begins with " + scheme + "://, but only a plain HTTP proxy works", example);
+            throw new ConnectionBlocked(
+                    setting + " begins with " + scheme + "://, but only a plain HTTP proxy works", example);
         }
         int port = Optional.ofNullable(form.group("port")).map(Integer::valueOf).orElse(80);
         if (port == 0 || port > 65_535) {
-            throw new Blocked(setting + " has no valid port", example);
+            throw new ConnectionBlocked(setting + " has no valid port", example);
         }
         return new WebProxy(form.group(form.group("six") == null ? "name" : "six"), port, login, setting);
     }
 
-    private static Login login(String text) {
+    private static Login parseLogin(String text) {
         var parts = text.split(":", 2);
-        return new Login(decoded(parts[0]), parts.length == 1 ? "" : decoded(parts[1]));
+        return new Login(urlDecode(parts[0]), parts.length == 1 ? "" : urlDecode(parts[1]));
     }
 
     /// In a URL a plus is no space, and a percent sign without two digits is itself.
-    private static String decoded(String text) {
+    private static String urlDecode(String text) {
         return URLDecoder.decode(
                 text.replaceAll("%(?![0-9A-Fa-f]{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
     }

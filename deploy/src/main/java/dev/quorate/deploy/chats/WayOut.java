@@ -2,7 +2,7 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.core.delivery.chat.SetupCheckResult;
 import dev.quorate.core.delivery.chat.SetupCheckResult.Grade;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.deploy.yaml.CaFile;
 import dev.quorate.deploy.yaml.Section;
@@ -26,7 +26,7 @@ record WayOut(Optional<Path> caFile) {
         return new WayOut(CaFile.in(chat));
     }
 
-    Network network() throws Blocked {
+    Network network() throws ConnectionBlocked {
         return Network.of(System.getenv(), caFile);
     }
 
@@ -36,8 +36,8 @@ record WayOut(Optional<Path> caFile) {
         Network network;
         try {
             network = network();
-        } catch (Blocked e) {
-            return List.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+        } catch (ConnectionBlocked e) {
+            return List.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));
         }
         var results = new ArrayList<SetupCheckResult>();
         for (var url : urls) {
@@ -62,10 +62,10 @@ record WayOut(Optional<Path> caFile) {
         }
         var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
         try {
-            network.tryOut(url, WITHIN);
+            network.testConnection(url, WITHIN);
             return proxy.map(it -> new SetupCheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
-        } catch (Blocked e) {
-            return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+        } catch (ConnectionBlocked e) {
+            return Optional.of(new SetupCheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.advice()));
         } catch (IOException e) {
             return Optional.of(new SetupCheckResult(
                     Grade.BAD,

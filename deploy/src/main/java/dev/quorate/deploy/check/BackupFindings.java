@@ -6,7 +6,7 @@ import dev.quorate.backup.EtcdPrograms;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.snapshot.IoErrorText;
 import dev.quorate.core.snapshot.SnapshotSchedule;
@@ -76,7 +76,7 @@ record BackupFindings(BackupWiring wiring, ClusterState seen) {
         } catch (IOException e) {
             return CheckLine.fail(
                     about(place.name() + " does not work: " + IoErrorText.describe(e)),
-                    e instanceof Blocked blocked ? blocked.instead() : "repair it, or correct `copy-to`");
+                    e instanceof ConnectionBlocked blocked ? blocked.advice() : "repair it, or correct `copy-to`");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.detect.bot.SlowBotDetector;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.OwnTime;
 import dev.quorate.core.port.Clock;
@@ -103,8 +103,8 @@ public final class Checkup {
                 lines.addAll(check.get());
             }
             return lines;
-        } catch (Blocked e) {
-            return List.of(CheckLine.fail("paging: " + e.getMessage(), e.instead()));
+        } catch (ConnectionBlocked e) {
+            return List.of(CheckLine.fail("paging: " + e.getMessage(), e.advice()));
         }
     }
 

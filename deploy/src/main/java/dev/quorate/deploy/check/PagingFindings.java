@@ -1,6 +1,6 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.paging.PagingWiring;
 import dev.quorate.http.paging.Alertmanager;
@@ -15,7 +15,7 @@ final class PagingFindings implements AutoCloseable {
     private final Configuration configuration;
     private final PagingWiring wiring;
 
-    PagingFindings(Configuration configuration) throws Blocked {
+    PagingFindings(Configuration configuration) throws ConnectionBlocked {
         this.configuration = configuration;
         wiring = new PagingWiring(configuration.paging());
     }
@@ -44,8 +44,8 @@ final class PagingFindings implements AutoCloseable {
     private static CheckLine of(HeartbeatUrl heartbeat) {
         try {
             return CheckLine.ok("heartbeat: " + heartbeat.tryOut() + " takes connections; I sent no heartbeat");
-        } catch (Blocked e) {
-            return CheckLine.fail("heartbeat: " + e.getMessage(), e.instead());
+        } catch (ConnectionBlocked e) {
+            return CheckLine.fail("heartbeat: " + e.getMessage(), e.advice());
         } catch (IOException e) {
             return CheckLine.fail("heartbeat: " + e.getMessage(), "check its URL and the network");
         }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.paging;
 
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.watch.Paging;
 import dev.quorate.deploy.config.PagingSettings;
@@ -23,7 +23,7 @@ public final class PagingWiring implements AutoCloseable {
     private final Optional<HeartbeatUrl> heartbeat;
 
     /// Throws if the environment's proxy or authorities cannot be used.
-    public PagingWiring(PagingSettings settings) throws Blocked {
+    public PagingWiring(PagingSettings settings) throws ConnectionBlocked {
         if (settings.alertmanagers().isPresent()) {
             var all = settings.alertmanagers().get();
             var client = client(all.caFile());
@@ -35,14 +35,14 @@ public final class PagingWiring implements AutoCloseable {
                 : Optional.of(heartbeat(settings.heartbeat().get()));
     }
 
-    private HeartbeatUrl heartbeat(PagingSettings.Heartbeat settings) throws Blocked {
+    private HeartbeatUrl heartbeat(PagingSettings.Heartbeat settings) throws ConnectionBlocked {
         var url = settings.urlFile()
                 .<Secret>map(file -> () -> file.as(text -> text))
                 .orElse(() -> settings.url().orElseThrow().toString());
         return new HeartbeatUrl(client(settings.caFile()), url, settings.every());
     }
 
-    private WebClient client(Optional<Path> caFile) throws Blocked {
+    private WebClient client(Optional<Path> caFile) throws ConnectionBlocked {
         var client = new WebClient(Network.of(System.getenv(), caFile), WebClient.DEADLINE);
         clients.add(client);
         return client;

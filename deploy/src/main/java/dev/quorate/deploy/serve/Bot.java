@@ -8,7 +8,7 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -303,8 +303,8 @@ final class Bot {
     private Paging paging() {
         try {
             return open(new PagingWiring(configuration.paging())).paging(configuration.page());
-        } catch (Blocked e) {
-            throw new CannotStart("paging: " + e.getMessage() + "; " + e.instead(), e);
+        } catch (ConnectionBlocked e) {
+            throw new CannotStart("paging: " + e.getMessage() + "; " + e.advice(), e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -29,8 +29,8 @@ record ChatConnections(List<ChatService> services, Dependencies dependencies) {
         for (var service : services) {
             try {
                 connector.to(service).ifPresent(connections::add);
-            } catch (Blocked e) {
-                throw new CannotStart(e.getMessage() + "; " + e.instead(), e);
+            } catch (ConnectionBlocked e) {
+                throw new CannotStart(e.getMessage() + "; " + e.advice(), e);
             } catch (IOException e) {
                 throw new CannotStart(e.getMessage() + "; write it again", e);
             }

@@ -8,7 +8,7 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
@@ -90,12 +90,12 @@ final class StorelessWatch implements AutoCloseable {
         try {
             watch(consoles);
             LOG.warn("the store is away, so I watch the clusters without it");
-        } catch (Blocked | RuntimeException e) {
+        } catch (ConnectionBlocked | RuntimeException e) {
             LOG.error("I cannot watch the clusters without the store", e);
         }
     }
 
-    private void watch(List<ChatPort.Live> consoles) throws Blocked {
+    private void watch(List<ChatPort.Live> consoles) throws ConnectionBlocked {
         var store = new MemoryJournal().store();
         incidents = store.incidents();
         var paging = new PagingWiring(configuration.paging());

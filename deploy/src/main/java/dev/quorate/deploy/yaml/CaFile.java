@@ -1,6 +1,6 @@
 package dev.quorate.deploy.yaml;
 
-import dev.quorate.core.network.Authorities;
+import dev.quorate.core.network.CertificateAuthorities;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ public final class CaFile {
 
     private static Path authorities(YamlField field) {
         var file = field.path("company-ca.pem");
-        if (Authorities.in(file).isEmpty()) {
+        if (CertificateAuthorities.readCertificates(file).isEmpty()) {
             throw field.wrong("no certificate can be read from " + file
                     + "; name a readable PEM file with the authority's certificate");
         }

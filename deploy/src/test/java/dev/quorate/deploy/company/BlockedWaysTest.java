@@ -2,8 +2,8 @@ package dev.quorate.deploy.company;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.network.Authorities;
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.CertificateAuthorities;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.testing.Await;
 import java.io.IOException;
@@ -39,10 +39,10 @@ final class BlockedWaysTest {
 
     private static String tried(String url, Map<String, String> environment, Optional<Path> caFile) throws IOException {
         try {
-            Network.of(environment, caFile).tryOut(URI.create(url), Await.DEADLINE);
+            Network.of(environment, caFile).testConnection(URI.create(url), Await.DEADLINE);
             return OPEN;
-        } catch (Blocked e) {
-            return e.getMessage() + " - " + e.instead();
+        } catch (ConnectionBlocked e) {
+            return e.getMessage() + " - " + e.advice();
         }
     }
 
@@ -56,7 +56,9 @@ final class BlockedWaysTest {
         var bundle = Files.writeString(folder.resolve("bundle"), broken + Files.readString(front.authority));
         var der = Files.write(
                 folder.resolve("company.cer"),
-                Authorities.in(front.authority).getFirst().getEncoded());
+                CertificateAuthorities.readCertificates(front.authority)
+                        .getFirst()
+                        .getEncoded());
         var inFolder = Map.of("SSL_CERT_DIR", "/nowhere:" + folder);
 
         assertThat(tried(chat, inFolder, Optional.empty())).contains("\"CN=Example Corp Root\"", "does not trust");

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.core.network.JavaDefaults;
+import dev.quorate.core.network.JavaProxyDefaults;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.wiring.Access;
@@ -13,7 +13,7 @@ public final class SimulatedBot {
     private SimulatedBot() {}
 
     public static void main(String[] arguments) throws Exception {
-        JavaDefaults.correct();
+        JavaProxyDefaults.correct();
         var clock = new SystemClock();
         Access access = settings -> {
             var cluster = new SimulatedCluster(settings.inventory().name(), 3, clock);

@@ -34,7 +34,7 @@ final class Rest implements AutoCloseable {
     Rest(Settings settings) {
         this.settings = settings;
         http = settings.network()
-                .client()
+                .newClient()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(PATIENCE.dividedBy(2))
                 .build();
@@ -78,7 +78,7 @@ final class Rest implements AutoCloseable {
 
     private HttpRequest.Builder request(String path) {
         return settings.network()
-                .request(URI.create(settings.url() + "api/v4/" + path))
+                .newRequest(URI.create(settings.url() + "api/v4/" + path))
                 .header("Authorization", "Bearer " + settings.token());
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.http.paging;
 
-import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,7 +29,7 @@ public final class WebClient implements AutoCloseable {
     public WebClient(Network network, Duration deadline) {
         this.network = network;
         this.deadline = deadline;
-        client = network.client()
+        client = network.newClient()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
@@ -42,8 +42,8 @@ public final class WebClient implements AutoCloseable {
     /// Returns an answer with a status of 2xx, or throws.
     HttpResponse<Void> send(URI url, UnaryOperator<HttpRequest.Builder> request)
             throws IOException, InterruptedException {
-        var answer =
-                client.sendAsync(request.apply(network.request(url)).build(), HttpResponse.BodyHandlers.discarding());
+        var answer = client.sendAsync(
+                request.apply(network.newRequest(url)).build(), HttpResponse.BodyHandlers.discarding());
         try {
             var response = answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() / 100 != 2) {
@@ -62,8 +62,8 @@ public final class WebClient implements AutoCloseable {
     /// Opens a connection, and sends nothing over it.
     void tryOut(URI url) throws IOException {
         try {
-            network.tryOut(url, deadline);
-        } catch (Blocked e) {
+            network.testConnection(url, deadline);
+        } catch (ConnectionBlocked e) {
             throw e;
         } catch (IOException e) {
             throw failure(url, e);

@@ -46,9 +46,9 @@ public final class DiscordHttp {
     /// Returns a builder for a client that uses the network's proxy and certificate authorities.
     public static OkHttpClient.Builder through(Network network) {
         return new OkHttpClient.Builder()
-                .proxySelector(network.selector())
+                .proxySelector(network.proxySelector())
                 .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
-                .sslSocketFactory(network.tls().getSocketFactory(), network.trust());
+                .sslSocketFactory(network.sslContext().getSocketFactory(), network.trustManager());
     }
 
     /// Gives the proxy its login once. A second refusal is the answer.

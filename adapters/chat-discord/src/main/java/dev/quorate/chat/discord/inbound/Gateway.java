@@ -174,7 +174,7 @@ public final class Gateway implements AutoCloseable {
     private WebSocketFactory sockets() {
         var sockets = new WebSocketFactory()
                 .setConnectionTimeout((int) TO_CONNECT.toMillis())
-                .setSSLContext(address.network().tls());
+                .setSSLContext(address.network().sslContext());
         address.network().proxyFor(URI.create(address.gateway())).ifPresent(proxy -> {
             var settings = sockets.getProxySettings().setHost(proxy.host()).setPort(proxy.port());
             proxy.authorization().ifPresent(login -> settings.addHeader("Proxy-Authorization", login));

@@ -36,9 +36,9 @@ final class SlackHttp {
         config.setProxyUrl(null);
         http = limited(SlackHttpClient.buildOkHttpClient(config)
                 .newBuilder()
-                .proxySelector(network.selector())
+                .proxySelector(network.proxySelector())
                 .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
-                .sslSocketFactory(network.tls().getSocketFactory(), network.trust()));
+                .sslSocketFactory(network.sslContext().getSocketFactory(), network.trustManager()));
         var client = new SlackHttpClient(http);
         client.setConfig(config);
         sdk = Slack.getInstance(config, client);

@@ -21,9 +21,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the certificate authorities of the machine, of Java and of the configuration. Java knows only its own list,
-/// and that of a package is as old as the package.
-public final class Authorities {
+/// Collects the certificate authorities of the machine, of Java and of the configuration. Java knows only its own
+/// list, and that of a package is as old as the package.
+public final class CertificateAuthorities {
     /// Where Debian, RHEL, SUSE and Alpine keep their list. The first that exists counts.
     static final List<Path> BUNDLES = Stream.of(
                     "/etc/ssl/certs/ca-certificates.crt",
@@ -37,28 +37,28 @@ public final class Authorities {
     private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
     private static final int LONGEST = 4 << 20;
 
-    private Authorities() {}
+    private CertificateAuthorities() {}
 
-    static X509ExtendedTrustManager ofJava() {
-        return trusting(null);
+    static X509ExtendedTrustManager javaDefaultTrust() {
+        return trustManagerFor(null);
     }
 
-    static X509ExtendedTrustManager of(Map<String, String> environment, List<Path> bundles, Optional<Path> caFile)
-            throws Blocked {
-        var all = new HashSet<Certificate>(List.of(ofJava().getAcceptedIssuers()));
-        Stream.concat(named(environment, "SSL_CERT_FILE"), bundles.stream())
-                .map(Authorities::in)
+    static X509ExtendedTrustManager buildTrustManager(
+            Map<String, String> environment, List<Path> bundles, Optional<Path> caFile) throws ConnectionBlocked {
+        var all = new HashSet<Certificate>(List.of(javaDefaultTrust().getAcceptedIssuers()));
+        Stream.concat(pathsInVariable(environment, "SSL_CERT_FILE"), bundles.stream())
+                .map(CertificateAuthorities::readCertificates)
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .ifPresent(all::addAll);
-        named(environment, "SSL_CERT_DIR")
-                .flatMap(Authorities::files)
-                .map(Authorities::in)
+        pathsInVariable(environment, "SSL_CERT_DIR")
+                .flatMap(CertificateAuthorities::listHashedFiles)
+                .map(CertificateAuthorities::readCertificates)
                 .forEach(all::addAll);
         if (caFile.isPresent()) {
-            var own = in(caFile.get());
+            var own = readCertificates(caFile.get());
             if (own.isEmpty()) {
-                throw new Blocked(
+                throw new ConnectionBlocked(
                         caFile.get() + " holds no certificate", "put the authority's certificate into it, as PEM");
             }
             all.addAll(own);
@@ -69,7 +69,7 @@ public final class Authorities {
             for (var authority : all) {
                 store.setCertificateEntry("authority-" + store.size(), authority);
             }
-            return trusting(store);
+            return trustManagerFor(store);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("every Java has PKCS12", e);
         }
@@ -77,7 +77,7 @@ public final class Authorities {
 
     /// Returns the certificates in a PEM or DER file, and none if it cannot be read. Skips one that Java
     /// cannot parse.
-    public static List<Certificate> in(Path file) {
+    public static List<Certificate> readCertificates(Path file) {
         if (!Files.isRegularFile(file)) {
             return List.of();
         }
@@ -88,14 +88,14 @@ public final class Authorities {
                     .map(block -> block.group().getBytes(StandardCharsets.ISO_8859_1))
                     .toList();
             return (blocks.isEmpty() ? Stream.of(bytes) : blocks.stream())
-                    .flatMap(Authorities::parsed)
+                    .flatMap(CertificateAuthorities::parse)
                     .toList();
         } catch (IOException _) {
             return List.of();
         }
     }
 
-    private static Stream<Certificate> parsed(byte[] bytes) {
+    private static Stream<Certificate> parse(byte[] bytes) {
         try {
             return Stream.of(
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(bytes)));
@@ -104,14 +104,14 @@ public final class Authorities {
         }
     }
 
-    private static Stream<Path> named(Map<String, String> environment, String variable) {
+    private static Stream<Path> pathsInVariable(Map<String, String> environment, String variable) {
         return Arrays.stream(environment.getOrDefault(variable, "").split(":", -1))
                 .filter(name -> !name.isEmpty())
                 .map(Path::of);
     }
 
     /// Like OpenSSL, takes only the names that `openssl rehash` makes. Other files there are not meant to be trusted.
-    private static Stream<Path> files(Path folder) {
+    private static Stream<Path> listHashedFiles(Path folder) {
         try (var files = Files.list(folder)) {
             return files
                     .filter(file -> file.getFileName().toString().matches("[0-9a-f]{8}\\.[0-9]+"))
@@ -122,7 +122,7 @@ public final class Authorities {
         }
     }
 
-    private static X509ExtendedTrustManager trusting(@Nullable KeyStore store) {
+    private static X509ExtendedTrustManager trustManagerFor(@Nullable KeyStore store) {
         try {
             var factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(store);

@@ -14,38 +14,39 @@ import java.util.stream.Stream;
 
 /// Picks the proxy for a URL from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. The lower case wins, as in curl. Without
 /// a variable, Java's own settings apply, such as `-Dhttps.proxyHost`.
-final class Proxies extends ProxySelector {
-    static final Proxies NONE = new Proxies(Optional.empty(), Optional.empty(), NoProxy.parse(""));
+final class WebProxySelector extends ProxySelector {
+    static final WebProxySelector NONE =
+            new WebProxySelector(Optional.empty(), Optional.empty(), NoProxyList.parse(""));
 
-    private static final NoProxy LOOPBACK = NoProxy.parse("localhost,127.0.0.0/8,::1");
+    private static final NoProxyList LOOPBACK = NoProxyList.parse("localhost,127.0.0.0/8,::1");
 
     private final Optional<WebProxy> forTls;
     private final Optional<WebProxy> forPlain;
-    private final NoProxy exempt;
+    private final NoProxyList exempt;
 
-    private Proxies(Optional<WebProxy> forTls, Optional<WebProxy> forPlain, NoProxy exempt) {
+    private WebProxySelector(Optional<WebProxy> forTls, Optional<WebProxy> forPlain, NoProxyList exempt) {
         this.forTls = forTls;
         this.forPlain = forPlain;
         this.exempt = exempt;
     }
 
-    static Proxies of(Map<String, String> environment) throws Blocked {
-        return new Proxies(
-                proxy(environment, "HTTPS_PROXY"),
-                proxy(environment, "HTTP_PROXY"),
-                NoProxy.parse(variable(environment, "NO_PROXY")
+    static WebProxySelector of(Map<String, String> environment) throws ConnectionBlocked {
+        return new WebProxySelector(
+                readProxy(environment, "HTTPS_PROXY"),
+                readProxy(environment, "HTTP_PROXY"),
+                NoProxyList.parse(readVariable(environment, "NO_PROXY")
                         .map(Map.Entry::getValue)
                         .orElse("")));
     }
 
-    private static Optional<WebProxy> proxy(Map<String, String> environment, String name) throws Blocked {
-        var set = variable(environment, name);
+    private static Optional<WebProxy> readProxy(Map<String, String> environment, String name) throws ConnectionBlocked {
+        var set = readVariable(environment, name);
         return set.isEmpty()
                 ? Optional.empty()
                 : Optional.of(WebProxy.parse(set.get().getKey(), set.get().getValue()));
     }
 
-    private static Optional<Map.Entry<String, String>> variable(Map<String, String> environment, String name) {
+    private static Optional<Map.Entry<String, String>> readVariable(Map<String, String> environment, String name) {
         return Stream.of(name.toLowerCase(Locale.ROOT), name)
                 .map(spelled ->
                         Map.entry(spelled, environment.getOrDefault(spelled, "").strip()))
@@ -54,11 +55,11 @@ final class Proxies extends ProxySelector {
     }
 
     /// A proxy on another machine would take `localhost` for itself, and see tokens that no TLS protects.
-    Optional<WebProxy> to(Destination target) {
+    Optional<WebProxy> proxyFor(Destination target) {
         return exempt.exempts(target)
                 ? Optional.empty()
                 : (target.isTls() ? forTls : forPlain)
-                        .or(() -> ofJava(target))
+                        .or(() -> fromJavaSettings(target))
                         .filter(proxy -> !isLoopback(target.host()) || isLoopback(proxy.host()));
     }
 
@@ -66,9 +67,9 @@ final class Proxies extends ProxySelector {
         return LOOPBACK.exempts(new Destination(host.toLowerCase(Locale.ROOT), 0, false));
     }
 
-    private static Optional<WebProxy> ofJava(Destination target) {
+    private static Optional<WebProxy> fromJavaSettings(Destination target) {
         var scheme = target.isTls() ? "https" : "http";
-        return JavaDefaults.selector().stream()
+        return JavaProxyDefaults.originalSelector().stream()
                 .flatMap(java -> java.select(URI.create(scheme + "://" + target)).stream())
                 .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
                 .map(proxy -> (InetSocketAddress) proxy.address())
@@ -78,7 +79,7 @@ final class Proxies extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI url) {
-        return List.of(to(Destination.of(url))
+        return List.of(proxyFor(Destination.of(url))
                 .map(proxy -> new Proxy(Proxy.Type.HTTP, proxy.address()))
                 .orElse(Proxy.NO_PROXY));
     }

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// The hosts that `NO_PROXY` exempts. Nothing is looked up in DNS: a range matches only a URL that has an address.
-record NoProxy(List<String> entries) {
+record NoProxyList(List<String> entries) {
     private static final Pattern RANGE = Pattern.compile("(.+)/([0-9]{1,3})");
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
 
-    static NoProxy parse(String value) {
-        return new NoProxy(Arrays.stream(value.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+    static NoProxyList parse(String value) {
+        return new NoProxyList(Arrays.stream(value.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
                 .filter(entry -> !entry.isEmpty())
                 .toList());
     }
@@ -26,9 +26,9 @@ record NoProxy(List<String> entries) {
     private static boolean matches(String entry, Destination target) {
         var range = RANGE.matcher(entry);
         if (range.matches()) {
-            return address(range.group(1))
-                    .flatMap(network -> address(target.host())
-                            .filter(host -> isWithin(host, network, Integer.parseInt(range.group(2)))))
+            return parseAddress(range.group(1))
+                    .flatMap(network -> parseAddress(target.host())
+                            .filter(host -> isInSubnet(host, network, Integer.parseInt(range.group(2)))))
                     .isPresent();
         }
         var withPort = WITH_PORT.matcher(entry);
@@ -42,14 +42,14 @@ record NoProxy(List<String> entries) {
         if (pattern.equals("*")) {
             return true;
         }
-        var address = address(host);
+        var address = parseAddress(host);
         if (address.isPresent()) {
-            return address.equals(address(pattern));
+            return address.equals(parseAddress(pattern));
         }
         return ("." + host.replaceFirst("\\.$", "")).endsWith("." + pattern.replaceAll("^\\*?\\.|\\.$", ""));
     }
 
-    private static boolean isWithin(InetAddress host, InetAddress network, int bits) {
+    private static boolean isInSubnet(InetAddress host, InetAddress network, int bits) {
         var rest = network.getAddress().length * Byte.SIZE - bits;
         return rest >= 0
                 && host.getAddress().length == network.getAddress().length
@@ -58,7 +58,7 @@ record NoProxy(List<String> entries) {
                         .equals(new BigInteger(1, network.getAddress()).shiftRight(rest));
     }
 
-    private static Optional<InetAddress> address(String text) {
+    private static Optional<InetAddress> parseAddress(String text) {
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException _) {

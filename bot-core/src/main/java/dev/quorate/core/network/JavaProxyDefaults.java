@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// Corrects what Java does about proxies by default.
-public final class JavaDefaults {
+public final class JavaProxyDefaults {
     private static final String LOGINS_NOT_SENT = "jdk.http.auth.tunneling.disabledSchemes";
 
-    private JavaDefaults() {}
+    private JavaProxyDefaults() {}
 
     /// Must be called before the process makes its first connection.
     public static void correct() {
@@ -20,11 +20,11 @@ public final class JavaDefaults {
         if (System.getProperty(LOGINS_NOT_SENT) == null) {
             System.setProperty(LOGINS_NOT_SENT, "");
         }
-        selector().ifPresent(java -> ProxySelector.setDefault(new NoWebProxy(java)));
+        originalSelector().ifPresent(java -> ProxySelector.setDefault(new NoWebProxy(java)));
     }
 
     /// Java's own selector, which follows `-Dhttps.proxyHost` and the like.
-    static Optional<ProxySelector> selector() {
+    static Optional<ProxySelector> originalSelector() {
         return Optional.ofNullable(ProxySelector.getDefault())
                 .map(found -> found instanceof NoWebProxy ours ? ours.java : found);
     }

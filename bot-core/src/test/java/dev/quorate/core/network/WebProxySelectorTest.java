@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class ProxiesTest {
-    private static Optional<WebProxy> to(String url, Map<String, String> environment) throws Blocked {
-        return Proxies.of(environment).to(Destination.of(URI.create(url)));
+final class WebProxySelectorTest {
+    private static Optional<WebProxy> to(String url, Map<String, String> environment) throws ConnectionBlocked {
+        return WebProxySelector.of(environment).proxyFor(Destination.of(URI.create(url)));
     }
 
     @ParameterizedTest
@@ -45,7 +45,7 @@ final class ProxiesTest {
         [fd00::1]:444           | https://[fd00::1]            | false
         """)
     void no_proxy_exempts_names_addresses_ranges_and_ports(String entries, String url, boolean isDirect)
-            throws Blocked {
+            throws ConnectionBlocked {
         for (var spelling : new String[] {"NO_PROXY", "no_proxy"}) {
             assertThat(to(url, Map.of("HTTPS_PROXY", "proxy:3128", spelling, entries))
                             .isEmpty())
@@ -54,7 +54,7 @@ final class ProxiesTest {
     }
 
     @Test
-    void the_scheme_picks_the_variable_and_the_lower_case_wins_unless_it_is_empty() throws Blocked {
+    void the_scheme_picks_the_variable_and_the_lower_case_wins_unless_it_is_empty() throws ConnectionBlocked {
         var environment = Map.of("https_proxy", "a:1", "HTTPS_PROXY", "b:2", "http_proxy", "", "HTTP_PROXY", "c:3");
 
         assertThat(to("wss://chat.test", environment).orElseThrow()).hasToString("the proxy a:1 (https_proxy)");
@@ -64,7 +64,7 @@ final class ProxiesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://localhost:8065", "http://127.0.0.2", "http://[::1]"})
-    void loopback_goes_only_through_a_proxy_on_this_machine(String url) throws Blocked {
+    void loopback_goes_only_through_a_proxy_on_this_machine(String url) throws ConnectionBlocked {
         assertThat(to(url, Map.of("HTTP_PROXY", "proxy.test:3128"))).isEmpty();
         assertThat(to(url, Map.of("HTTP_PROXY", "127.0.0.1:3128"))).isPresent();
     }
@@ -76,7 +76,7 @@ final class ProxiesTest {
         HTTP://bot@proxy                    | proxy     | 80   | bot      | ''
         """)
     void a_login_is_decoded_and_never_printed(String value, String host, int port, String user, String password)
-            throws Blocked {
+            throws ConnectionBlocked {
         var proxy = WebProxy.parse("HTTPS_PROXY", value);
 
         assertThat(proxy)
@@ -94,8 +94,8 @@ final class ProxiesTest {
                 "http://secret/x.pac"
             })
     void a_value_that_cannot_be_used_is_refused_without_being_shown(String value) {
-        assertThatThrownBy(() -> Proxies.of(Map.of("HTTPS_PROXY", value)))
-                .isInstanceOf(Blocked.class)
+        assertThatThrownBy(() -> WebProxySelector.of(Map.of("HTTPS_PROXY", value)))
+                .isInstanceOf(ConnectionBlocked.class)
                 .hasMessageStartingWith("HTTPS_PROXY ")
                 .hasMessageNotContaining("secret");
     }

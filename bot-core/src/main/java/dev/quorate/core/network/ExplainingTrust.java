@@ -9,46 +9,46 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Leaves every decision to Java, and puts a refusal into plain words in place of "PKIX path building failed".
-final class ExplainedTrust extends X509ExtendedTrustManager {
+final class ExplainingTrust extends X509ExtendedTrustManager {
     private static final int LONGEST_NAME = 200;
 
     private final X509ExtendedTrustManager java;
 
-    ExplainedTrust(X509ExtendedTrustManager java) {
+    ExplainingTrust(X509ExtendedTrustManager java) {
         this.java = java;
     }
 
     /// A refused certificate, and what to do about it.
-    static final class Refused extends CertificateException {
+    static final class CertificateRefused extends CertificateException {
         private static final long serialVersionUID = 1;
 
         final String instead;
 
-        Refused(String why, String instead, CertificateException cause) {
+        CertificateRefused(String why, String instead, CertificateException cause) {
             super(why, cause);
             this.instead = instead;
         }
     }
 
-    private interface Decision {
-        void make() throws CertificateException;
+    private interface TrustCheck {
+        void run() throws CertificateException;
     }
 
-    private static void explained(X509Certificate[] chain, Decision decision) throws CertificateException {
+    private static void explainIfRefused(X509Certificate[] chain, TrustCheck trustCheck) throws CertificateException {
         try {
-            decision.make();
+            trustCheck.run();
         } catch (CertificateException refusal) {
-            throw inWords(chain, refusal);
+            throw explain(chain, refusal);
         }
     }
 
-    private static Refused inWords(X509Certificate[] chain, CertificateException refusal) {
+    private static CertificateRefused explain(X509Certificate[] chain, CertificateException refusal) {
         for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
             var reason = cause instanceof CertPathValidatorException invalid ? invalid.getReason() : null;
             if (reason == CertPathValidatorException.BasicReason.EXPIRED
                     || reason == CertPathValidatorException.BasicReason.NOT_YET_VALID) {
                 var which = chain[Math.clamp(((CertPathValidatorException) cause).getIndex(), 0, chain.length - 1)];
-                return new Refused(
+                return new CertificateRefused(
                         "its certificate is valid only from "
                                 + which.getNotBefore().toInstant() + " to "
                                 + which.getNotAfter().toInstant(),
@@ -56,9 +56,9 @@ final class ExplainedTrust extends X509ExtendedTrustManager {
                         refusal);
             }
             if (cause instanceof CertPathBuilderException) {
-                return new Refused(
+                return new CertificateRefused(
                         "its certificate is signed by \""
-                                + shown(chain[chain.length - 1]
+                                + sanitize(chain[chain.length - 1]
                                         .getIssuerX500Principal()
                                         .getName()) + "\", an authority that this machine does not trust",
                         "if that is your company's authority, get its certificate from your administrators and name it"
@@ -66,30 +66,30 @@ final class ExplainedTrust extends X509ExtendedTrustManager {
                         refusal);
             }
         }
-        return new Refused(
-                "its certificate is refused: " + shown(String.valueOf(refusal.getMessage())),
+        return new CertificateRefused(
+                "its certificate is refused: " + sanitize(String.valueOf(refusal.getMessage())),
                 "use a name that the certificate has, or have the certificate corrected",
                 refusal);
     }
 
     /// Truncates and cleans a text that the server controls.
-    private static String shown(String text) {
+    private static String sanitize(String text) {
         return text.substring(0, Math.min(text.length(), LONGEST_NAME)).replaceAll("\\p{C}", "?");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        explained(chain, () -> java.checkServerTrusted(chain, kind));
+        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket) throws CertificateException {
-        explained(chain, () -> java.checkServerTrusted(chain, kind, socket));
+        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind, socket));
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine) throws CertificateException {
-        explained(chain, () -> java.checkServerTrusted(chain, kind, engine));
+        explainIfRefused(chain, () -> java.checkServerTrusted(chain, kind, engine));
     }
 
     @Override
