@@ -2,7 +2,7 @@ package dev.quorate.backup;
 
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -112,7 +112,9 @@ final class AwsAnswer {
         return new IOException(
                 message.isEmpty()
                         ? head
-                        : head + ": " + Escaped.cut(Escaped.line(message).replace('`', '\''), LONGEST_MESSAGE));
+                        : head + ": "
+                                + TextEscaper.truncate(
+                                        TextEscaper.escapeLine(message).replace('`', '\''), LONGEST_MESSAGE));
     }
 
     private String withoutSecrets(String text) {

@@ -9,8 +9,8 @@ import dev.quorate.core.database.ByteSource;
 import dev.quorate.core.database.FileByteSource;
 import dev.quorate.core.database.KeyUsageScanner;
 import dev.quorate.core.database.SnapshotInspector;
-import dev.quorate.core.delivery.Result;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.delivery.chat.Result;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.RestoreDrill;
@@ -134,7 +134,8 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock, Path s
                     program.name() + " got signal " + (program.process().exitValue() - SIGNALED));
         }
         var complaint = program.complaint();
-        var why = program.name() + " failed: " + Escaped.cut(Escaped.line(essence(complaint)), LONGEST_COMPLAINT);
+        var why = program.name() + " failed: "
+                + TextEscaper.truncate(TextEscaper.escapeLine(essence(complaint)), LONGEST_COMPLAINT);
         if (SHORTAGE.matcher(complaint).find()) {
             throw new IOException(why);
         }

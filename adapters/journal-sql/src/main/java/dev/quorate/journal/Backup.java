@@ -1,7 +1,7 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Sentences;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Checkpoint;
 import java.io.IOException;
@@ -96,7 +96,7 @@ public record Backup(Path file) {
             case NoSuchFileException _ -> "there is no such folder or file.";
             case AccessDeniedException _ -> System.getProperty("user.name") + " may not write there.";
             case FileAlreadyExistsException taken -> taken.getFile() + " exists.";
-            default -> Sentences.ended(Escaped.line(String.valueOf(fault.getMessage())));
+            default -> Sentences.withFullStop(TextEscaper.escapeLine(String.valueOf(fault.getMessage())));
         };
     }
 }

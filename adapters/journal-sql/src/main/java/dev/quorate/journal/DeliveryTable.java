@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Inbox.Left;
 import dev.quorate.core.port.Incoming;
@@ -162,9 +162,10 @@ final class DeliveryTable {
             database.useHandle(handle -> handle.execute(
                     "update delivery set stage = 'forged' where number = ? and mac = ?", number, row.mac()));
             forged.remove(number);
-            told.add("The delivery " + Escaped.line(row.id()) + ", which claims that "
-                    + Escaped.line(row.accountChat())
-                    + ":" + Escaped.line(row.accountId()) + " said something in " + Escaped.line(row.room())
+            told.add("The delivery " + TextEscaper.escapeLine(row.id()) + ", which claims that "
+                    + TextEscaper.escapeLine(row.accountChat())
+                    + ":" + TextEscaper.escapeLine(row.accountId()) + " said something in "
+                    + TextEscaper.escapeLine(row.room())
                     + ", was not written by a bot that has my key.");
         });
         return told;

@@ -5,8 +5,8 @@ import dev.quorate.core.command.PasswordMasker;
 import dev.quorate.core.intake.MessageThrottle;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.intake.ReplayPolicy;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -65,7 +65,7 @@ public final class StandbyConsoleHandler implements MessageHandler {
             chat.tell(
                     new Place(incoming.place().room(), "announcement"),
                     new Notice.Answered("No bot is active right now. The next one handles this `"
-                            + Escaped.line(incoming.text()) + "` before any run continues."));
+                            + TextEscaper.escapeLine(incoming.text()) + "` before any run continues."));
         }
     }
 

@@ -6,12 +6,12 @@ import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.ApproversText;
-import dev.quorate.core.notice.BriefText;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.IncidentSummary;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.notice.RunBriefingText;
+import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -84,7 +84,7 @@ public record BotQuestionHandler(
                     incoming,
                     incidents
                             .findById(incoming, word)
-                            .map(IncidentSummary::brief)
+                            .map(IncidentSummary::briefingText)
                             .orElse(unknown));
         } else if (question.kind() == ParsedCommand.QuestionKind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
@@ -125,7 +125,7 @@ public record BotQuestionHandler(
                 var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
                 var answer = new UpgradeLook(queue.cluster().etcd())
                         .checkUpgrade(seen, to.get(), text -> notifier.answerAsker(incoming, text));
-                tellRoom(incoming, UpgradeText.of(seen, to.get(), answer), List.of(seen.at()));
+                tellRoom(incoming, UpgradeCheckText.of(seen, to.get(), answer), List.of(seen.at()));
             }
         }
     }
@@ -157,7 +157,7 @@ public record BotQuestionHandler(
 
     private String describeRuns(List<Progress> runs, List<RunQueue> here) {
         if (!runs.isEmpty()) {
-            return runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
+            return runs.stream().map(EventNotices::statusLine).collect(Collectors.joining("\n"));
         }
         return here.stream().allMatch(queue -> watch.remarks(queue.name()).isEmpty())
                 ? "Nothing is open in this room."
@@ -215,8 +215,9 @@ public record BotQuestionHandler(
         var times = new ArrayList<Instant>();
         for (var run : runs) {
             var entries = recorder.entries(run.run());
-            texts.add(BriefText.of(run, entries));
-            times.addAll(List.of(BriefText.seenAt(run, entries), run.request().expires()));
+            texts.add(RunBriefingText.of(run, entries));
+            times.addAll(List.of(
+                    RunBriefingText.lastObservedAt(run, entries), run.request().expires()));
         }
         tellRoom(incoming, texts.toString(), times);
     }

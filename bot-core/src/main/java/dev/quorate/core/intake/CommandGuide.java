@@ -9,9 +9,9 @@ import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.InformalDecision;
 import dev.quorate.core.command.KnownNames;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.recording.Notifier;
@@ -40,7 +40,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
     }
 
     private static String toOneLine(Incoming incoming) {
-        return Escaped.line(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
+        return TextEscaper.escapeLine(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
     }
 
     /// Returns what the message asks of the bot, or empty if it is talk among people.
@@ -212,7 +212,7 @@ public record CommandGuide(Grammar grammar, RoomDirectory rooms, RunRecorder rec
         return run.choices().isEmpty()
                 ? howToStop(run)
                 : "Plan " + plan + ", \"" + run.plan().title() + "\", has halted."
-                        + HaltedRunText.ofAbort(run) + " If you want that, say `abort " + plan
+                        + HaltedRunText.describeAbort(run) + " If you want that, say `abort " + plan
                         + "`."
                         + continueCommand(run)
                                 .map(onward -> " To go on instead, say `" + onward + "`.")

@@ -1,7 +1,7 @@
 package dev.quorate.core.intake;
 
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
@@ -97,7 +97,7 @@ public final class DeliveryTracker {
 
     /// Reports an interrupted answer. A script that waits at a terminal can see that it was not answered.
     private void reportInterrupted(Incoming incoming) {
-        var words = "I was interrupted while I answered `" + Escaped.line(incoming.text())
+        var words = "I was interrupted while I answered `" + TextEscaper.escapeLine(incoming.text())
                 + "`. Ask `status`, and say it again if it is not listed.";
         finishWith(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
     }
@@ -108,7 +108,8 @@ public final class DeliveryTracker {
             finishWith(
                     incoming,
                     new Notice.Refused(CommandRefusals.nothingDone(
-                            "The active bot stopped before it handled `" + Escaped.line(incoming.text()) + "`.",
+                            "The active bot stopped before it handled `" + TextEscaper.escapeLine(incoming.text())
+                                    + "`.",
                             "Say it again if you still mean it.")));
         }
     }

@@ -97,14 +97,14 @@ public record RunResumer(
         } else if (now.choices().isEmpty()) {
             handOver(
                     now,
-                    "Its cluster is in my configuration again." + HaltedRunText.ofAbort(now),
+                    "Its cluster is in my configuration again." + HaltedRunText.describeAbort(now),
                     List.of("retry", "abort"));
         }
         return Optional.empty();
     }
 
     private static RunEvent recoveredEvent(Progress found, String why) {
-        return new RunEvent.Recovered(why + HaltedRunText.found(found));
+        return new RunEvent.Recovered(why + HaltedRunText.describeOpenRun(found));
     }
 
     /// Closes a run that its votes do not permit. Nobody could act on it, so it must not hold the cluster.

@@ -202,7 +202,8 @@ public record VoteHandler(
     private void closeAsDenied(Progress progress, Vote.No no) {
         recorder.append(
                 progress.run(),
-                new RunEvent.Closed(RunState.DENIED, no.person() + " denied it: " + Sentences.ended(no.reason())));
+                new RunEvent.Closed(
+                        RunState.DENIED, no.person() + " denied it: " + Sentences.withFullStop(no.reason())));
     }
 
     private synchronized void withWaitingPlan(

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.ApprovalDecision;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.List;
 
 /// The buttons for each state, labeled with a verb and its object. There are none if there is nothing to decide.
@@ -55,7 +55,7 @@ public final class CardButtons {
 
     /// Returns the text of the confirmation dialog. The title is cut, so that it cannot push out what is at stake.
     public static String confirmationText(Card card, ButtonId id) {
-        return identifyPlan(card) + Escaped.cut(CardHeadline.titleWithoutCluster(card), 70) + ". "
+        return identifyPlan(card) + TextEscaper.truncate(CardHeadline.titleWithoutCluster(card), 70) + ". "
                 + describeConsequence(card, id);
     }
 
@@ -66,7 +66,7 @@ public final class CardButtons {
 
     private static String identifyPlan(Card card) {
         var plan = card.plan();
-        return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
+        return "Cluster " + TextEscaper.truncate(plan.ask().cluster().value(), 80) + ", plan "
                 + plan.digest().brief() + ": ";
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunState;
 
 /// A card in a few words, the state first.
@@ -19,8 +19,9 @@ public final class CardHeadline {
     /// Returns the text for a phone's lock screen: cluster, state and action within the first 60 characters.
     public static String notificationText(Card card) {
         var cluster = card.plan().ask().cluster().value();
-        return Escaped.cut(cluster, CLUSTER) + " " + (card.state().over() ? card.word() : stateLabel(card.state()))
-                + ": " + titleWithoutCluster(card) + ".";
+        return TextEscaper.truncate(cluster, CLUSTER) + " "
+                + (card.state().over() ? card.stateLabel() : stateLabel(card.state())) + ": "
+                + titleWithoutCluster(card) + ".";
     }
 
     /// Returns the title without the cluster's name, which is shown next to it.

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -126,7 +126,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
     private static String formatColumns(List<CardRow> rows) {
         var widest = rows.stream().mapToInt(CardView::labelWidth).max().orElse(0);
         return rows.stream()
-                .map(row -> Escaped.forChat(row.label())
+                .map(row -> TextEscaper.escapeForChat(row.label())
                         + " ".repeat(widest - labelWidth(row) + 2)
                         + row.joinParts("   ").toBacktickText())
                 .collect(Collectors.joining("\n"));
@@ -138,7 +138,7 @@ public record CardView(String title, Line status, List<CardRow> facts, List<Card
 
     private static String title(Card card) {
         var title = card.plan().title();
-        return Escaped.forChat(
+        return TextEscaper.escapeForChat(
                 card.state() == RunState.WAITING ? CardHeadline.capitalize(title) : CardHeadline.of(card));
     }
 

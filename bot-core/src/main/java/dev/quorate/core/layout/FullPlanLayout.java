@@ -1,8 +1,8 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.CardText;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class FullPlanLayout {
     private FullPlanLayout() {}
 
     public static List<Line> lines(Card card) {
-        var text = CardText.of(card.plan()) + "\n\n" + CardText.full(card);
+        var text = PlanPlainText.of(card.plan()) + "\n\n" + PlanPlainText.listCommands(card);
         return Arrays.stream(text.split("\n", -1)).map(Line::of).toList();
     }
 
@@ -31,7 +31,7 @@ public final class FullPlanLayout {
         var text = String.join("\n", lines(card).stream().map(Line::toPlainText).toList());
         return new TextAttachment(
                 fileName(card),
-                Escaped.label("Plan " + digest.brief() + ": " + plan.title()),
+                TextEscaper.escapeLabel("Plan " + digest.brief() + ": " + plan.title()),
                 text + "\n\ndigest of the plan: " + digest.hex() + "\n");
     }
 

@@ -2,8 +2,8 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.GapMarker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,7 +88,7 @@ public final class HostOutputLayout {
 
     /// Returns a key that is equal for lines that differ only in their numbers.
     public static String similarityKey(String line) {
-        return Escaped.cut(line, LINE).replaceAll("\\d+", "");
+        return TextEscaper.truncate(line, LINE).replaceAll("\\d+", "");
     }
 
     /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
@@ -103,16 +103,16 @@ public final class HostOutputLayout {
     /// Returns a file with every line, followed by the checksum of all lines.
     public static TextAttachment logFile(Notice.HostLines about, List<String> all) {
         var text = new StringBuilder();
-        all.forEach(line -> text.append(Escaped.forChat(line)).append('\n'));
+        all.forEach(line -> text.append(TextEscaper.escapeForChat(line)).append('\n'));
         var end = logFileFooter(about, all.size(), Fingerprint.sha256(text.toString()));
         return new TextAttachment(end.fileName(), end.title(), text + end.text());
     }
 
     /// Returns the log file without the lines: its text is only the footer.
     public static TextAttachment logFileFooter(Notice.HostLines about, long lines, String sha256) {
-        var text = "# " + lines + " lines of " + Escaped.forChat(about.unit()) + " on " + about.host()
+        var text = "# " + lines + " lines of " + TextEscaper.escapeForChat(about.unit()) + " on " + about.host()
                 + "; SHA-256 of the lines above: " + sha256 + "\n";
-        return new TextAttachment(fileName(about), Escaped.label(heading(about)), text);
+        return new TextAttachment(fileName(about), TextEscaper.escapeLabel(heading(about)), text);
     }
 
     static Line heading(String text) {
@@ -153,7 +153,7 @@ public final class HostOutputLayout {
     }
 
     private static Line withGutter(String line) {
-        return Line.of("| " + Escaped.cut(Escaped.forChat(line), LINE));
+        return Line.of("| " + TextEscaper.truncate(TextEscaper.escapeForChat(line), LINE));
     }
 
     private static String heading(Notice.HostLines about) {

@@ -2,7 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class LateOutputLayout {
         var lines = new ArrayList<String>();
         journals.forEach(journal -> {
             lines.add(heading(journal));
-            journal.lines().forEach(line -> lines.add("| " + Escaped.forChat(line)));
+            journal.lines().forEach(line -> lines.add("| " + TextEscaper.escapeForChat(line)));
         });
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
@@ -33,13 +33,13 @@ public final class LateOutputLayout {
     }
 
     private static Line truncatedLine(String text) {
-        return Line.of(Escaped.cut(text, HostOutputLayout.LINE));
+        return Line.of(TextEscaper.truncate(text, HostOutputLayout.LINE));
     }
 
     /// A host's line cannot be mistaken for a heading, because it begins with a gutter.
     private static String heading(HostJournal journal) {
         var about = journal.about();
-        return "== " + about.mark() + ": " + Escaped.forChat(about.unit()) + " on " + about.host() + ", "
+        return "== " + about.mark() + ": " + TextEscaper.escapeForChat(about.unit()) + " on " + about.host() + ", "
                 + Amounts.count(journal.lines().size(), "line");
     }
 
@@ -48,7 +48,9 @@ public final class LateOutputLayout {
         var end = "# " + Amounts.count(total, "line") + " in " + Amounts.count(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
         return new TextAttachment(
-                "plan-" + journals.getFirst().about().plan() + "-late.log", Escaped.label(title(journals)), text + end);
+                "plan-" + journals.getFirst().about().plan() + "-late.log",
+                TextEscaper.escapeLabel(title(journals)),
+                text + end);
     }
 
     private static String title(List<HostJournal> journals) {

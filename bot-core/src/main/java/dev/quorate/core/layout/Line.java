@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +142,7 @@ public record Line(List<Span> spans) {
             }
             var text = span.text().length() <= remaining - 6
                     ? span.text()
-                    : Escaped.cut(span.text() + "      ", remaining);
+                    : TextEscaper.truncate(span.text() + "      ", remaining);
             kept.add(new Span(text, span.style(), span.second()));
             remaining -= text.length();
             if (remaining <= 6) {
@@ -153,7 +153,7 @@ public record Line(List<Span> spans) {
     }
 
     private Line appendSpan(String text, Style style) {
-        var safe = Escaped.forChat(text);
+        var safe = TextEscaper.escapeForChat(text);
         if (safe.isEmpty()) {
             return this;
         }

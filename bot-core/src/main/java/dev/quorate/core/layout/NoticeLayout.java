@@ -70,7 +70,7 @@ public final class NoticeLayout {
             case Notice.StepChanged step -> layOutLines(List.of(stepLine(step)), sizeLimits);
             case Notice.HostLines output -> HostOutputLayout.excerpt(output, output.lines(), sizeLimits);
             case Notice.Abridged(var whole, _) -> of(whole, sizeLimits);
-            case Notice.HostSpill spill -> of(spill.told(), sizeLimits);
+            case Notice.HostSpill spill -> of(spill.toHostLines(), sizeLimits);
             case Notice.HealthSeen seen -> layOutHealth(seen, sizeLimits);
             case Notice.Incident incident ->
                 ReportLayout.inOneMessage(incident.report(), sizeLimits).withMentions(incident.calls());

@@ -1,8 +1,8 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -79,6 +79,9 @@ final class ReportLayout {
         return new TextAttachment(
                 file.name(),
                 file.title(),
-                file.text().lines().map(line -> Escaped.line(line) + "\n").collect(Collectors.joining()));
+                file.text()
+                        .lines()
+                        .map(line -> TextEscaper.escapeLine(line) + "\n")
+                        .collect(Collectors.joining()));
     }
 }

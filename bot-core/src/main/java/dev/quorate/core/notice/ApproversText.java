@@ -22,34 +22,36 @@ public final class ApproversText {
         var groups = policy.groupByRules(clusters);
         if (groups.size() > 1) {
             groups.forEach((rules, names) -> {
-                lines.add("In " + few(names.stream().map(ClusterName::value).toList()) + ":");
-                lines.addAll(lines(rules, people));
+                lines.add("In "
+                        + listFirstFew(names.stream().map(ClusterName::value).toList()) + ":");
+                lines.addAll(describeRules(rules, people));
             });
         } else {
-            lines.addAll(lines(groups.isEmpty() ? policy : groups.firstEntry().getKey(), people));
+            lines.addAll(describeRules(
+                    groups.isEmpty() ? policy : groups.firstEntry().getKey(), people));
         }
         lines.add("Nobody can approve their own plan.");
         return String.join("\n", lines);
     }
 
-    private static List<String> lines(ApprovalPolicy policy, Optional<List<Person>> people) {
+    private static List<String> describeRules(ApprovalPolicy policy, Optional<List<Person>> people) {
         var lines = new ArrayList<String>();
         for (var risk : ApprovalPolicy.RISKS) {
             var rule = policy.ruleFor(risk);
             lines.add("A " + risk.word() + " plan needs " + Amounts.count(rule.approvals(), "approval") + " from "
                     + rule.groupNames()
-                    + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
+                    + people.map(all -> ": " + listApprovers(rule, all)).orElse("") + ".");
         }
         return lines;
     }
 
-    private static String names(Rule rule, List<Person> people) {
+    private static String listApprovers(Rule rule, List<Person> people) {
         var names =
                 people.stream().filter(rule::allows).map(Person::name).sorted().toList();
-        return names.isEmpty() ? "nobody is in that group" : few(names);
+        return names.isEmpty() ? "nobody is in that group" : listFirstFew(names);
     }
 
-    private static String few(List<String> names) {
+    private static String listFirstFew(List<String> names) {
         if (names.size() > MOST_NAMES) {
             return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
         }

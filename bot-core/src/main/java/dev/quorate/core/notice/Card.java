@@ -59,7 +59,7 @@ public record Card(
     }
 
     /// Returns the state as people read it.
-    public String word() {
+    public String stateLabel() {
         return state.labelFor(mark, votes);
     }
 
@@ -84,7 +84,7 @@ public record Card(
                         Optional.of(progress.quorum()),
                         progress.stopAsked(),
                         progress.choices().contains("abort")
-                                ? HaltedRunText.ofAbort(progress).strip()
+                                ? HaltedRunText.describeAbort(progress).strip()
                                 : ""));
     }
 }

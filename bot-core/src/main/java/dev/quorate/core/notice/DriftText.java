@@ -17,13 +17,13 @@ public final class DriftText {
 
     public static String of(List<Difference> differences, Fingerprint before) {
         return differences.stream()
-                .filter(one -> differences.stream().noneMatch(other -> !other.equals(one) && follows(one, other)))
-                .map(one -> words(one, before))
+                .filter(one -> differences.stream().noneMatch(other -> !other.equals(one) && followsFrom(one, other)))
+                .map(one -> describe(one, before))
                 .distinct()
                 .collect(Collectors.joining("; "));
     }
 
-    private static boolean follows(Difference effect, Difference cause) {
+    private static boolean followsFrom(Difference effect, Difference cause) {
         var isSame = effect.subject().equals(cause.subject());
         var appearsOrGoes = effect.was().isEmpty() || effect.is().isEmpty();
         return switch (cause.kind()) {
@@ -50,31 +50,31 @@ public final class DriftText {
                 || (effect.kind().equals("health") && cause.kind().equals("member"));
     }
 
-    private static String words(Difference one, Fingerprint before) {
+    private static String describe(Difference one, Fingerprint before) {
         var at = one.subject();
         return switch (one.kind()) {
-            case "cluster" -> cluster(one);
-            case "member" -> member(one, host(before, at));
-            case "health" -> host(before, at) + wasAndIs(one.was(), one.is());
-            case "version" -> "etcd on " + host(before, at) + wasAndIs(one.was(), one.is());
+            case "cluster" -> describeClusterChange(one);
+            case "member" -> describeMemberChange(one, hostOfMember(before, at));
+            case "health" -> hostOfMember(before, at) + describeTransition(one.was(), one.is());
+            case "version" -> "etcd on " + hostOfMember(before, at) + describeTransition(one.was(), one.is());
             case "alarm" ->
                 "the " + at.substring(at.lastIndexOf('/') + 1) + " alarm was "
                         + (one.is().isEmpty() ? "disarmed" : "raised");
-            case "machine" -> machine(one);
+            case "machine" -> describeMachineChange(one);
             case "boot" -> at + " rebooted";
-            case "run" -> "etcd on " + at + wasAndIs(state(one.was()), state(one.is()));
-            case "unit" -> unit(one);
-            case "data" -> data(one);
-            case "manifest" -> manifest(one);
+            case "run" -> "etcd on " + at + describeTransition(describeRunState(one.was()), describeRunState(one.is()));
+            case "unit" -> describeUnitChange(one);
+            case "data" -> describeDataChange(one);
+            case "manifest" -> describeManifestChange(one);
             default -> "the " + one.kind() + " changed";
         };
     }
 
-    private static String wasAndIs(String was, String is) {
+    private static String describeTransition(String was, String is) {
         return " was " + (was.isEmpty() ? "unknown" : was) + " and is now " + (is.isEmpty() ? "unknown" : is);
     }
 
-    private static String state(String run) {
+    private static String describeRunState(String run) {
         return switch (run) {
             case "up" -> "running";
             case "not up" -> "down";
@@ -82,7 +82,7 @@ public final class DriftText {
         };
     }
 
-    private static String cluster(Difference one) {
+    private static String describeClusterChange(Difference one) {
         if (one.is().equals(Fingerprint.NO_QUORUM)) {
             return "it has no quorum";
         }
@@ -92,10 +92,10 @@ public final class DriftText {
         }
         return one.was().equals(Fingerprint.NO_QUORUM) || one.was().startsWith(Fingerprint.BLIND)
                 ? "it has a quorum again"
-                : "its cluster id" + wasAndIs(one.was(), one.is());
+                : "its cluster id" + describeTransition(one.was(), one.is());
     }
 
-    private static String member(Difference one, String host) {
+    private static String describeMemberChange(Difference one, String host) {
         var was = MemberFact.parse(one.was());
         return MemberFact.parse(one.is())
                 .map(is -> {
@@ -103,13 +103,13 @@ public final class DriftText {
                         return is.host().orElse(host) + " was added as a " + is.role();
                     }
                     return was.get().peerUrls().equals(is.peerUrls())
-                            ? host + wasAndIs("a " + was.get().role(), "a " + is.role())
+                            ? host + describeTransition("a " + was.get().role(), "a " + is.role())
                             : "the peer URL of " + host + " is now " + String.join(", ", is.peerUrls());
                 })
                 .orElse("member " + host + " was removed");
     }
 
-    private static String machine(Difference one) {
+    private static String describeMachineChange(Difference one) {
         if (one.is().isEmpty() || one.is().equals(Fingerprint.NOT_REACHED)) {
             return one.subject() + " cannot be reached";
         }
@@ -118,14 +118,14 @@ public final class DriftText {
                 : one.subject() + " has a new machine id, so it was reinstalled or replaced";
     }
 
-    private static String unit(Difference one) {
+    private static String describeUnitChange(Difference one) {
         var name = firstWord(one.is());
         return name.endsWith(".service") && name.equals(firstWord(one.was()))
                 ? "the settings of " + name + " on " + one.subject() + " changed"
                 : "the unit that runs etcd on " + one.subject() + " changed";
     }
 
-    private static String data(Difference one) {
+    private static String describeDataChange(Difference one) {
         var path = firstWord(one.is());
         if (!path.startsWith("/")) {
             return "I can no longer read the data directory on " + one.subject();
@@ -141,7 +141,7 @@ public final class DriftText {
                 + (Fingerprint.holdsLog(one.was()) ? " now holds another member's data" : " now holds member data");
     }
 
-    private static String manifest(Difference one) {
+    private static String describeManifestChange(Difference one) {
         var slash = one.subject().indexOf('/');
         var file = one.subject().substring(slash) + " on " + one.subject().substring(0, slash);
         return file + " is " + (one.is().isEmpty() ? "gone" : one.is());
@@ -151,7 +151,7 @@ public final class DriftText {
         return fact.split(" ", 2)[0];
     }
 
-    static String host(Fingerprint seen, String id) {
+    static String hostOfMember(Fingerprint seen, String id) {
         return seen.member(id).flatMap(MemberFact::host).orElse(id);
     }
 }

@@ -23,102 +23,114 @@ public final class EventNotices {
 
     /// `now` and `sealed` are the progress and the record's checkpoint after the event. `via` is the endpoint that the
     /// listed commands point at.
-    public static List<Notice> of(RunEvent event, Progress now, Url via, Checkpoint sealed) {
-        var notices = new ArrayList<>(lines(event, now, sealed));
+    public static List<Notice> of(RunEvent event, Progress now, Url via, Checkpoint checkpoint) {
+        var notices = new ArrayList<>(threadNotices(event, now, checkpoint));
         if (!isHostOutput(event) && !(event instanceof RunEvent.VoteRefused)) {
             notices.add(new Notice.CardShown(Card.of(now, via)));
         }
         return notices;
     }
 
-    private static List<Notice> lines(RunEvent event, Progress now, Checkpoint sealed) {
+    private static List<Notice> threadNotices(RunEvent event, Progress now, Checkpoint checkpoint) {
         return switch (event) {
             case RunEvent.Proposed _ -> List.of();
-            case RunEvent.Voted(var vote) -> List.of(vote(now, vote));
+            case RunEvent.Voted(var vote) -> List.of(voteNotice(now, vote));
             case RunEvent.VoteRefused(var person, var account, var refusal) ->
                 List.of(new Notice.VoteCast(
-                        now.run(), digest(now), person.isEmpty() ? account : person, false, refusal.text()));
+                        now.run(), shortDigest(now), person.isEmpty() ? account : person, false, refusal.text()));
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 List.of(new Notice.VoteCast(
-                        now.run(), digest(now), person, false, why + " The plan waits for another vote."));
-            case RunEvent.Permitted(var by) -> List.of(run(now, "running: approved by " + String.join(", ", by) + "."));
-            case RunEvent.Intended(var mark) -> List.of(step(now, mark, Notice.StepState.STARTED, title(now, mark)));
+                        now.run(), shortDigest(now), person, false, why + " The plan waits for another vote."));
+            case RunEvent.Permitted(var by) ->
+                List.of(runNotice(now, "running: approved by " + String.join(", ", by) + "."));
+            case RunEvent.Intended(var mark) ->
+                List.of(stepNotice(now, mark, Notice.StepState.STARTED, stepTitle(now, mark)));
             case RunEvent.Acted(var mark, var notes) ->
                 notes.isEmpty()
                         ? List.of()
-                        : List.of(step(now, mark, Notice.StepState.ACTED, String.join("; ", notes)));
+                        : List.of(stepNotice(now, mark, Notice.StepState.ACTED, String.join("; ", notes)));
             // The card shows this and is edited in place.
             case RunEvent.Advanced _ -> List.of();
             case RunEvent.Deferred(var mark, var why, var pause) ->
-                List.of(step(
+                List.of(stepNotice(
                         now,
                         mark,
                         Notice.StepState.DEFERRED,
-                        "not yet: " + Sentences.ended(why) + " Next try in " + Math.ceilDiv(pause.toMillis(), 1000)
-                                + " s."));
+                        "not yet: " + Sentences.withFullStop(why) + " Next try in "
+                                + Math.ceilDiv(pause.toMillis(), 1000) + " s."));
             case RunEvent.Unknown(var mark, var why) ->
-                List.of(step(
+                List.of(stepNotice(
                         now,
                         mark,
                         Notice.StepState.UNKNOWN,
-                        "outcome unknown: " + Sentences.ended(why) + " I am checking whether it happened."));
+                        "outcome unknown: " + Sentences.withFullStop(why) + " I am checking whether it happened."));
             case RunEvent.NotDone(var mark, var proof) ->
-                List.of(step(now, mark, Notice.StepState.NOT_DONE, "it did not happen: " + proof));
-            case RunEvent.Verified verified -> verified(now, verified);
+                List.of(stepNotice(now, mark, Notice.StepState.NOT_DONE, "it did not happen: " + proof));
+            case RunEvent.Verified verified -> verifiedNotices(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
-                List.of(step(
+                List.of(stepNotice(
                         now,
                         mark,
                         Notice.StepState.FAILED,
                         (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why));
             case RunEvent.Repeated(var mark, var step) ->
-                List.of(step(
+                List.of(stepNotice(
                         now,
                         mark,
                         Notice.StepState.WAITING,
-                        "step " + step + " has lost its effect and runs again: " + title(now, Mark.forward(step))));
+                        "step " + step + " has lost its effect and runs again: " + stepTitle(now, Mark.forward(step))));
             case RunEvent.Diagnosed(var findings) ->
                 List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
-                List.of(run(now, "running: " + host + " rebooted. It still matches the plan, so the run continues."));
+                List.of(runNotice(
+                        now, "running: " + host + " rebooted. It still matches the plan, so the run continues."));
             case RunEvent.NeedsPerson(var why, var choices) ->
-                List.of(run(now, "needs a person: " + why + (why.endsWith("`") ? "" : lastLine(choices))));
+                List.of(runNotice(
+                        now, "needs a person: " + why + (why.endsWith("`") ? "" : describeNextCommand(choices))));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
-                List.of(run(
+                List.of(runNotice(
                         now,
                         now.state() == RunState.RUNNING
                                 ? Vote.voterLabel(person, account) + " asked to stop: "
-                                        + (isSaving(now) ? "I cancel the snapshot" : "I finish the current step first")
+                                        + (isSavingSnapshot(now)
+                                                ? "I cancel the snapshot"
+                                                : "I finish the current step first")
                                 : now.state().word() + ": " + Vote.voterLabel(person, account)
                                         + " objects to continuing"));
-            case RunEvent.Stopped(var left) -> List.of(run(now, "stopped: " + left + "\nSay `resume` or `abort`."));
+            case RunEvent.Stopped(var left) ->
+                List.of(runNotice(now, "stopped: " + left + "\nSay `resume` or `abort`."));
             case RunEvent.Resumed(var person, var account) ->
-                List.of(run(now, onward(now, Vote.voterLabel(person, account), " resumed it", "resume")));
+                List.of(runNotice(
+                        now, describeContinue(now, Vote.voterLabel(person, account), " resumed it", "resume")));
             case RunEvent.RetryAsked(var person, var account) ->
-                List.of(run(now, onward(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry")));
+                List.of(runNotice(
+                        now,
+                        describeContinue(now, Vote.voterLabel(person, account), " retries " + now.mark(), "retry")));
             case RunEvent.AbortAsked(var person, var account) ->
-                List.of(run(
+                List.of(runNotice(
                         now,
                         "running: " + Vote.voterLabel(person, account) + " said `abort`. I undo what can be undone."));
             case RunEvent.Skipped(var mark) ->
-                List.of(run(now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
+                List.of(runNotice(
+                        now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
             case RunEvent.Parked(var left) ->
-                List.of(run(now, "paused: I am shutting down, and continue when I am back. " + left));
-            case RunEvent.Recovered(var where) -> List.of(run(now, now.state().word() + ": " + where));
+                List.of(runNotice(now, "paused: I am shutting down, and continue when I am back. " + left));
+            case RunEvent.Recovered(var where) ->
+                List.of(runNotice(now, now.state().word() + ": " + where));
             case RunEvent.Closed(_, var summary) ->
-                List.of(run(now, now.word() + ": " + withCheckpoint(summary, sealed)));
+                List.of(runNotice(now, now.word() + ": " + withCheckpoint(summary, checkpoint)));
         };
     }
 
-    private static boolean isSaving(Progress now) {
+    private static boolean isSavingSnapshot(Progress now) {
         return now.phase() == Progress.Phase.INTENDED
                 && now.plan().step(now.mark().step()).effects().pace() == Effects.Pace.DOWNLOADS_DATA;
     }
 
     /// Before the first change, one person's command may not be enough to continue.
-    private static String onward(Progress now, String who, String does, String word) {
+    private static String describeContinue(Progress now, String who, String does, String word) {
         return now.state() == RunState.RUNNING
                 ? "running: " + who + does
                 : now.state().word() + ": " + who + " wants to continue. "
@@ -128,41 +140,45 @@ public final class EventNotices {
 
     /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
     /// stays at the end.
-    static String withCheckpoint(String summary, Checkpoint sealed) {
+    static String withCheckpoint(String summary, Checkpoint checkpoint) {
         var parts = summary.split("\n", 2);
-        return sealed.equals(Checkpoint.EMPTY)
+        return checkpoint.equals(Checkpoint.EMPTY)
                 ? summary
-                : Sentences.lines(
-                        parts[0], "Checkpoint of the record: " + sealed.text() + ".", parts.length > 1 ? parts[1] : "");
+                : Sentences.joinLines(
+                        parts[0],
+                        "Checkpoint of the record: " + checkpoint.text() + ".",
+                        parts.length > 1 ? parts[1] : "");
     }
 
     /// Returns one line with the record's checkpoint and the run that ended there. Empty while the run is open, and
     /// for a record without hashes.
-    public static Optional<String> checkpoint(Progress now, Checkpoint sealed) {
-        if (!now.state().over() || sealed.equals(Checkpoint.EMPTY)) {
+    public static Optional<String> checkpointLine(Progress now, Checkpoint checkpoint) {
+        if (!now.state().over() || checkpoint.equals(Checkpoint.EMPTY)) {
             return Optional.empty();
         }
-        return Optional.of("checkpoint " + sealed.text() + " of the record: run " + now.run() + " on "
+        return Optional.of("checkpoint " + checkpoint.text() + " of the record: run " + now.run() + " on "
                 + now.plan().ask().cluster() + " " + now.word() + ", its event " + now.sequence());
     }
 
-    private static List<Notice> verified(Progress now, RunEvent.Verified event) {
+    private static List<Notice> verifiedNotices(Progress now, RunEvent.Verified event) {
         var text = (event.already() ? "already done: " : "") + event.proof() + " ("
                 + event.evidence().line() + ")";
-        var line = step(now, event.mark(), Notice.StepState.VERIFIED, text);
+        var line = stepNotice(now, event.mark(), Notice.StepState.VERIFIED, text);
         var quiet =
                 !event.mark().isBack() && !now.plan().step(event.mark().step()).changes();
         return quiet
                 ? List.of(line)
-                : List.of(line, new Notice.HealthSeen(now.run().value(), everybody(event), health(event)));
+                : List.of(
+                        line,
+                        new Notice.HealthSeen(now.run().value(), areAllVotersHealthy(event), describeHealth(event)));
     }
 
-    private static boolean everybody(RunEvent.Verified event) {
+    private static boolean areAllVotersHealthy(RunEvent.Verified event) {
         var quorum = event.quorum();
         return quorum.voters() > 0 && quorum.healthy() == quorum.voters();
     }
 
-    private static String health(RunEvent.Verified event) {
+    private static String describeHealth(RunEvent.Verified event) {
         var down = event.seen().facts().entrySet().stream()
                 .filter(fact ->
                         fact.getKey().startsWith("health/") && fact.getValue().equals("down"))
@@ -171,19 +187,19 @@ public final class EventNotices {
                         .member(id)
                         .filter(member -> !member.learner())
                         .isPresent())
-                .map(id -> DriftText.host(event.seen(), id))
+                .map(id -> DriftText.hostOfMember(event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
             return "health: no quorum";
         }
         return "health: " + event.quorum().words()
                 + (down.isEmpty() ? "" : ", down: " + String.join(", ", down))
-                + leader(event.seen());
+                + describeLeader(event.seen());
     }
 
-    private static String leader(Fingerprint seen) {
+    private static String describeLeader(Fingerprint seen) {
         var leader = seen.facts().get("leader");
-        return leader == null ? "" : ", leader " + DriftText.host(seen, leader);
+        return leader == null ? "" : ", leader " + DriftText.hostOfMember(seen, leader);
     }
 
     private static boolean isHostOutput(RunEvent event) {
@@ -192,27 +208,31 @@ public final class EventNotices {
 
     private static Notice.HostLines hostLines(Progress now, RunEvent.Heard output) {
         return new Notice.HostLines(
-                now.run(), digest(now), output.mark(), output.host(), unit(now.plan()), output.lines());
+                now.run(), shortDigest(now), output.mark(), output.host(), unitName(now.plan()), output.lines());
     }
 
-    private static Notice vote(Progress now, Vote vote) {
+    private static Notice voteNotice(Progress now, Vote vote) {
         var text = switch (vote) {
-            case Vote.Yes yes -> yes.voterLabel() + " approved " + digest(now);
-            case Vote.No no -> no.voterLabel() + " denied " + digest(now) + " because " + no.reason();
+            case Vote.Yes yes -> yes.voterLabel() + " approved " + shortDigest(now);
+            case Vote.No no -> no.voterLabel() + " denied " + shortDigest(now) + " because " + no.reason();
         };
-        return new Notice.VoteCast(now.run(), digest(now), vote.person(), true, text);
+        return new Notice.VoteCast(now.run(), shortDigest(now), vote.person(), true, text);
     }
 
-    private static Notice run(Progress now, String text) {
-        return new Notice.RunChanged(now.run(), digest(now), now.state(), text);
+    private static Notice runNotice(Progress now, String text) {
+        return new Notice.RunChanged(now.run(), shortDigest(now), now.state(), text);
     }
 
-    private static Notice step(Progress now, Mark mark, Notice.StepState state, String text) {
+    private static Notice stepNotice(Progress now, Mark mark, Notice.StepState state, String text) {
         return new Notice.StepChanged(
-                now.run(), digest(now), mark, state, sign(state) + " " + mark + " of " + now.steps() + ": " + text);
+                now.run(),
+                shortDigest(now),
+                mark,
+                state,
+                statusSymbol(state) + " " + mark + " of " + now.steps() + ": " + text);
     }
 
-    private static String sign(Notice.StepState state) {
+    private static String statusSymbol(Notice.StepState state) {
         return switch (state) {
             case STARTED -> "...";
             case ACTED, WAITING -> "  .";
@@ -222,47 +242,47 @@ public final class EventNotices {
         };
     }
 
-    private static String title(Progress now, Mark mark) {
+    private static String stepTitle(Progress now, Mark mark) {
         var step = now.plan().step(mark.step());
         return mark.isBack() ? step.undo().words() : step.title();
     }
 
     /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends
     /// with a command has a better one.
-    private static String lastLine(List<String> choices) {
+    private static String describeNextCommand(List<String> choices) {
         return choices.contains("retry")
                 ? "\nWhen the cause is gone, say `retry`."
-                : offer(choices).replaceFirst(" ", "\n");
+                : describeChoices(choices).replaceFirst(" ", "\n");
     }
 
     /// Returns the offer with a leading space, or nothing if no command would change anything.
-    static String offer(List<String> choices) {
+    static String describeChoices(List<String> choices) {
         return choices.isEmpty() ? "" : " Say `" + String.join("` or `", choices) + "`.";
     }
 
-    private static String unit(Plan plan) {
+    private static String unitName(Plan plan) {
         return plan.focus().stream().findFirst().map(focus -> focus.unit()).orElse("etcd");
     }
 
-    private static String digest(Progress now) {
+    private static String shortDigest(Progress now) {
         return now.digest().brief();
     }
 
     /// Clamps the mark to the plan's steps: it can be past the last one, or before the first in a rollback.
-    private static Mark where(Progress now) {
+    private static Mark clampedMark(Progress now) {
         return new Mark(
                 Math.clamp(now.mark().step(), 1, now.steps()), now.mark().way());
     }
 
     /// One line for `status`.
-    public static String line(Progress now) {
+    public static String statusLine(Progress now) {
         var plan = now.plan();
         return now.digest().brief() + "  " + now.run() + "  " + now.word() + "  " + plan.title()
                 + "  asked by " + now.request().asker()
                 + (now.state() == RunState.WAITING
                         ? ", " + now.request().describeNeededVotes(now.votes()) + ", expires "
                                 + Utc.clock(now.request().expires())
-                        : ", " + where(now) + " of " + now.steps()
+                        : ", " + clampedMark(now) + " of " + now.steps()
                                 + (now.last().isEmpty() ? "" : ": " + now.lastInOneLine()));
     }
 }

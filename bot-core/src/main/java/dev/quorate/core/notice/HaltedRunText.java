@@ -33,10 +33,10 @@ public final class HaltedRunText {
                 ? " Next is " + progress.mark() + ": "
                         + progress.plan().step(progress.mark().step()).title() + "."
                 : "";
-        return done(progress) + passed(progress) + next;
+        return describeDoneSteps(progress) + describePointOfNoReturn(progress) + next;
     }
 
-    private static String done(Progress progress) {
+    private static String describeDoneSteps(Progress progress) {
         var standing = progress.standing();
         var steps = progress.steps();
         var done = switch (standing) {
@@ -45,16 +45,16 @@ public final class HaltedRunText {
             default -> "Steps 1 to " + standing + " of " + steps + " are done";
         };
         if (!progress.left().isEmpty()) {
-            return done + ". Not undone: " + titles(progress, left(progress)) + ".";
+            return done + ". Not undone: " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".";
         }
-        return done + ". After the last step: " + ThreadLines.words(progress.quorum()) + ".";
+        return done + ". After the last step: " + ThreadNoticeFilter.describeQuorum(progress.quorum()) + ".";
     }
 
-    private static IntStream left(Progress progress) {
+    private static IntStream stepsLeftInPlace(Progress progress) {
         return progress.left().stream().mapToInt(Integer::intValue).sorted();
     }
 
-    private static String titles(Progress progress, IntStream steps) {
+    private static String listStepTitles(Progress progress, IntStream steps) {
         var plan = progress.plan();
         return steps.mapToObj(
                         number -> "step " + number + " (" + plan.step(number).title() + ")")
@@ -62,8 +62,8 @@ public final class HaltedRunText {
     }
 
     /// Warns of what a masked kubelet costs while the run stands, with a leading space.
-    public static String ofKubelets(Progress progress) {
-        var hosts = StoppedHostsText.withoutKubelet(progress);
+    public static String warnOfStoppedKubelets(Progress progress) {
+        var hosts = StoppedHostsText.hostsWithoutKubelet(progress);
         return hosts.isEmpty()
                 ? ""
                 : " kubelet is stopped on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
@@ -72,9 +72,9 @@ public final class HaltedRunText {
     }
 
     /// Describes what `abort` would do at this point, with a leading space.
-    public static String ofAbort(Progress progress) {
+    public static String describeAbort(Progress progress) {
         if (!progress.mark().isBack()) {
-            return ofFirstAbort(progress);
+            return describeFirstAbort(progress);
         }
         return progress.phase() == Progress.Phase.UNTOUCHED
                 ? " Another `abort` ends the run and leaves everything as it is."
@@ -83,7 +83,7 @@ public final class HaltedRunText {
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
-    public static String ofFirstAbort(Progress progress) {
+    public static String describeFirstAbort(Progress progress) {
         if (progress.plan().isPastRepair(progress.mark().step())) {
             return progress.plan()
                             .actions(Action.StartDependents.class)
@@ -95,7 +95,7 @@ public final class HaltedRunText {
         for (var number = progress.mark().isBack() ? 0 : progress.backFrom(); number > 0; number--) {
             switch (progress.plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return " `abort` will " + by.words() + "." + extent(progress, number);
+                    return " `abort` will " + by.words() + "." + describeRollbackExtent(progress, number);
                 }
                 case Undo.Impossible _ -> {
                     return " `abort` ends the run and undoes nothing.";
@@ -107,7 +107,7 @@ public final class HaltedRunText {
     }
 
     /// Says how far the rollback goes after its first step. It ends at the first step that has no undo.
-    private static String extent(Progress progress, int first) {
+    private static String describeRollbackExtent(Progress progress, int first) {
         var plan = progress.plan();
         var stays = IntStream.range(1, first).filter(progress::stays).max();
         var last = IntStream.range(stays.orElse(0) + 1, first)
@@ -122,27 +122,27 @@ public final class HaltedRunText {
     }
 
     /// Returns what is left to do after an abort, in sentences with a leading space each.
-    public static String leftAfterAbort(Progress progress) {
+    public static String describeWorkAfterAbort(Progress progress) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return " Ask `health` to compare the data again.";
         }
-        return StoppedHostsText.ofKubelets(progress)
-                + (kept(progress).isEmpty() ? "" : " First ask `health`." + StoppedHostsText.words(progress));
+        return StoppedHostsText.describeStoppedKubelets(progress)
+                + (keptSteps(progress).isEmpty() ? "" : " First ask `health`." + StoppedHostsText.describe(progress));
     }
 
-    /// Like `afterAbort`, where the undo could not start etcd again on these hosts.
-    public static String afterAbort(Progress progress, Set<Address> stopped) {
+    /// Like `describeAfterAbort`, where the undo could not start etcd again on these hosts.
+    public static String describeAfterAbort(Progress progress, Set<Address> stopped) {
         if (stopped.isEmpty()) {
-            return afterAbort(progress);
+            return describeAfterAbort(progress);
         }
         var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
-        var rest = afterAbort(progress);
+        var rest = describeAfterAbort(progress);
         return "etcd stays stopped on " + hosts + ". "
                 + (rest.equals(ALL_UNDONE) ? "The other changes were undone." : rest);
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
-    public static String afterAbort(Progress progress) {
+    public static String describeAfterAbort(Progress progress) {
         if (progress.plan().isLastComparison(progress.mark().step())) {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
@@ -150,30 +150,34 @@ public final class HaltedRunText {
         if (progress.plan().isPastRepair(progress.mark().step())) {
             return "All changes to the cluster are done and stay.";
         }
-        if (PausesText.appliesTo(progress.plan()) && progress.touched()) {
+        if (DefragmentResultText.appliesTo(progress.plan()) && progress.touched()) {
             return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
                     + " has finished it.";
         }
-        var kept = kept(progress);
-        var running = startedForGood(progress);
-        if (kept.isEmpty() && !running.isEmpty() && !LoneMemberText.wasStarted(progress)) {
+        var kept = keptSteps(progress);
+        var running = hostsLeftRunning(progress);
+        if (kept.isEmpty() && !running.isEmpty() && !AbortedRecoveryText.wasStartedAlone(progress)) {
             return "etcd keeps running on " + running + ", with all writes made since its start. The rest was undone.";
         }
-        var renewed = renewedForGood(progress);
+        var renewed = hostsLeftRenewed(progress);
         if (kept.isEmpty() && !renewed.isEmpty()) {
             return "The new certificates stay on " + renewed
                     + ", because the old ones have expired. The rest was undone.";
         }
-        if (kept.isEmpty() && LoneMemberText.wasStarted(progress)) {
+        if (kept.isEmpty() && AbortedRecoveryText.wasStartedAlone(progress)) {
             return "The backup is restored. It lacks any writes made while the member ran alone.";
         }
         return kept.isEmpty()
                 ? ALL_UNDONE
-                : (LoneMemberText.of(progress) + notUndone(progress) + passed(progress) + taken(progress)).strip();
+                : (AbortedRecoveryText.of(progress)
+                                + describeNotUndone(progress)
+                                + describePointOfNoReturn(progress)
+                                + describeUndoneRest(progress))
+                        .strip();
     }
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
-    private static String startedForGood(Progress progress) {
+    private static String hostsLeftRunning(Progress progress) {
         var plan = progress.plan();
         return plan.steps().stream()
                 .limit(plan.makesItAnew() ? 0 : progress.verified())
@@ -183,7 +187,7 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String renewedForGood(Progress progress) {
+    private static String hostsLeftRenewed(Progress progress) {
         return progress.plan().steps().stream()
                 .limit(progress.verified())
                 .filter(step -> step.undo() instanceof Undo.NotNeeded)
@@ -192,52 +196,54 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<Integer> kept(Progress progress) {
+    private static List<Integer> keptSteps(Progress progress) {
         var plan = progress.plan();
         return IntStream.concat(
-                        IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), left(progress))
+                        IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), stepsLeftInPlace(progress))
                 .filter(number -> !(plan.step(number).undo() instanceof Undo.NotNeeded))
                 .boxed()
                 .toList();
     }
 
     /// Names each step, except for a long run of steps that the plan meant to stay.
-    private static String notUndone(Progress progress) {
-        var kept = kept(progress);
+    private static String describeNotUndone(Progress progress) {
+        var kept = keptSteps(progress);
         var last = progress.mark().step();
         if (kept.size() <= MOST_NAMED || last < 1 || !progress.stays(last)) {
-            return " Not undone: " + titles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
+            return " Not undone: " + listStepTitles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
         }
         return " Steps 1 to " + last + " were not undone."
-                + (progress.left().isEmpty() ? "" : " Not undone: " + titles(progress, left(progress)) + ".");
+                + (progress.left().isEmpty()
+                        ? ""
+                        : " Not undone: " + listStepTitles(progress, stepsLeftInPlace(progress)) + ".");
     }
 
     /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole
     /// sentences with a leading space each.
-    public static String ofData(ClusterState seen, Map<Address, StartVerdict> stopped) {
+    public static String describeUniqueData(ClusterState seen, Map<Address, StartVerdict> stopped) {
         var copies = seen.health() instanceof ClusterHealth.Clear health
                 ? Optional.of(new Copies(seen, health))
                 : Optional.<Copies>empty();
         var unique = copies.map(Copies::unique).orElse(List.of());
         return stopped.entrySet().stream()
                         .filter(host -> !unique.contains(host.getKey()))
-                        .map(host -> StartText.afterAbort(host.getKey(), host.getValue()))
+                        .map(host -> RefusedStartText.describeAfterAbort(host.getKey(), host.getValue()))
                         .collect(Collectors.joining())
-                + copies.map(HaltedRunText::ofData).orElse("");
+                + copies.map(HaltedRunText::describeUniqueData).orElse("");
     }
 
-    private static String ofData(Copies copies) {
+    private static String describeUniqueData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
                         + ". Keep etcd stopped there, and ask " + copies.rescueCommand(host) + ".")
                 .collect(Collectors.joining());
     }
 
-    private static String taken(Progress progress) {
+    private static String describeUndoneRest(Progress progress) {
         return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 
-    private static String passed(Progress progress) {
+    private static String describePointOfNoReturn(Progress progress) {
         var passed = progress.pointsPassed();
         return passed.isEmpty()
                 ? ""
@@ -248,18 +254,20 @@ public final class HaltedRunText {
     }
 
     /// Returns what a restarted bot reports about a run that it finds open.
-    public static String found(Progress progress) {
+    public static String describeOpenRun(Progress progress) {
         return switch (progress.state()) {
             case WAITING ->
                 "The plan still waits. It " + progress.request().describeNeededVotes(progress.votes()) + ".";
             case NEEDS_PERSON, STOPPED ->
-                Sentences.lines("The run is still halted: " + progress.last(), EventNotices.offer(progress.choices()));
+                Sentences.joinLines(
+                        "The run is still halted: " + progress.last(),
+                        EventNotices.describeChoices(progress.choices()));
             case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID ->
-                "When I left, " + progress.mark() + " " + words(progress.phase()) + ". " + of(progress);
+                "When I left, " + progress.mark() + " " + describePhase(progress.phase()) + ". " + of(progress);
         };
     }
 
-    private static String words(Progress.Phase phase) {
+    private static String describePhase(Progress.Phase phase) {
         return switch (phase) {
             case UNTOUCHED -> "had not begun";
             case INTENDED, UNKNOWN -> "had begun, with an unknown outcome";

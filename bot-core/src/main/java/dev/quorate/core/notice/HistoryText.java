@@ -19,16 +19,16 @@ public final class HistoryText {
     /// - `all`: how many runs of the cluster the record has
     public static String of(ClusterName cluster, List<IncidentSummary> incidents, List<Progress> newest, int all) {
         if (incidents.isEmpty()) {
-            return plans(cluster, newest, all);
+            return describePlans(cluster, newest, all);
         }
         var lines = new ArrayList<>(List.of("The last incidents on " + cluster + ", the newest first:"));
         incidents.forEach(incident -> lines.addAll(incident.historyLines()));
         lines.add("For more about the newest, say `brief "
                 + incidents.getFirst().incident().id().shortId() + "`.");
-        return String.join("\n", lines) + "\n\n" + plans(cluster, newest, all);
+        return String.join("\n", lines) + "\n\n" + describePlans(cluster, newest, all);
     }
 
-    private static String plans(ClusterName cluster, List<Progress> newest, int all) {
+    private static String describePlans(ClusterName cluster, List<Progress> newest, int all) {
         if (newest.isEmpty()) {
             return "Nobody has asked me for a plan on " + cluster + " yet.";
         }
@@ -37,14 +37,14 @@ public final class HistoryText {
         for (var run : newest) {
             lines.add(Utc.day(run.request().posted()) + "  " + run.digest().brief() + "  " + run.word() + "  "
                     + run.plan().title());
-            lines.add("  asked by " + run.request().asker() + votes(run));
+            lines.add("  asked by " + run.request().asker() + describeVotes(run));
         }
         lines.add("For more about the newest, say `brief "
                 + newest.getFirst().digest().brief() + "`.");
         return String.join("\n", lines);
     }
 
-    static String votes(Progress run) {
+    static String describeVotes(Progress run) {
         var approvers = Vote.approvals(run.votes()).stream()
                 .map(Vote::voterLabel)
                 .distinct()

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/// An incident in words, for `history`, `brief` and the post-mortem.
+/// An incident in words, for `history`, `briefingText` and the post-mortem.
 ///
 /// - `runs`: those of its plans that can be read
 public record IncidentSummary(Incident incident, List<Progress> runs) {
@@ -31,24 +31,24 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     public SequencedMap<String, String> facts() {
         var facts = new LinkedHashMap<String, String>();
         facts.put("What", incident.title());
-        facts.put("Cause", incident.causes().isEmpty() ? "not known" : few(incident.causes(), " Then: "));
+        facts.put("Cause", incident.causes().isEmpty() ? "not known" : listFirstFew(incident.causes(), " Then: "));
         facts.put("Began", Utc.day(incident.opened().since()));
-        facts.put("Called", called());
-        facts.put("Taken by", takenBy());
-        facts.put("Plans", incident.plans().isEmpty() ? "none" : few(plans(), "; "));
+        facts.put("Called", describeCalls());
+        facts.put("Taken by", describeOwners());
+        facts.put("Plans", incident.plans().isEmpty() ? "none" : listFirstFew(describePlans(), "; "));
         facts.put(
                 "Ended",
                 incident.end()
-                        .map(end -> Utc.day(end.since()) + ", after " + length(end) + ". " + end.state())
+                        .map(end -> Utc.day(end.since()) + ", after " + formatDuration(end) + ". " + end.state())
                         .orElse("not yet"));
         return facts;
     }
 
-    /// The answer to `brief`.
-    public String brief() {
+    /// The answer to `briefingText`.
+    public String briefingText() {
         var id = incident.id().shortId();
-        var lines = new ArrayList<>(List.of("Incident " + id + " is " + state() + "."));
-        facts().forEach((name, text) -> lines.add(name + ": " + Escaped.line(text)));
+        var lines = new ArrayList<>(List.of("Incident " + id + " is " + describeState() + "."));
+        facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
         lines.add("For the post-mortem, run `quorate record export " + id + "` on my machine.");
         return String.join("\n", lines);
     }
@@ -56,55 +56,55 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
     /// Its entry in `history`.
     List<String> historyLines() {
         var lines = new ArrayList<>(List.of(Utc.day(incident.opened().since()) + "  "
-                + incident.id().shortId() + "  " + state() + "  " + incident.title()));
+                + incident.id().shortId() + "  " + describeState() + "  " + incident.title()));
         incident.cause().ifPresent(cause -> lines.add("  " + cause));
         lines.add("  taken by " + ownerName()
                 + (incident.plans().isEmpty()
                         ? ""
                         : "; plans: "
-                                + few(
+                                + listFirstFew(
                                         incident.plans().stream()
                                                 .map(IncidentEvent.PlanAsked::plan)
                                                 .toList(),
                                         ", ")));
-        return lines.stream().map(Escaped::line).toList();
+        return lines.stream().map(TextEscaper::escapeLine).toList();
     }
 
     /// `open`, or such as `over after 4 min 10 s`.
-    public String state() {
-        return incident.end().map(end -> "over after " + length(end)).orElse("open");
+    public String describeState() {
+        return incident.end().map(end -> "over after " + formatDuration(end)).orElse("open");
     }
 
     private String ownerName() {
         return incident.owner().map(ack -> ack.event().person()).orElse("nobody");
     }
 
-    private String length(IncidentEvent.Closed end) {
+    private String formatDuration(IncidentEvent.Closed end) {
         return Amounts.duration(Duration.between(incident.opened().since(), end.since()));
     }
 
-    private String called() {
+    private String describeCalls() {
         var calls = incident.eventsOf(IncidentEvent.Called.class);
         var times =
                 calls.size() + incident.eventsOf(IncidentEvent.Reminded.class).size();
         return calls.isEmpty()
                 ? "nobody"
-                : people(calls.getFirst().event().people()) + " at "
+                : listPeople(calls.getFirst().event().people()) + " at "
                         + Utc.clock(calls.getFirst().at()) + (times > 1 ? ", " + times + " times in all" : "");
     }
 
-    private String takenBy() {
+    private String describeOwners() {
         var acks = incident.eventsOf(IncidentEvent.Acknowledged.class).stream()
                 .map(ack -> ack.event().person() + " at " + Utc.clock(ack.at()))
                 .toList();
-        return acks.isEmpty() ? "nobody" : few(acks, ", then ");
+        return acks.isEmpty() ? "nobody" : listFirstFew(acks, ", then ");
     }
 
-    private List<String> plans() {
+    private List<String> describePlans() {
         return incident.plans().stream()
                 .map(plan -> plan.plan() + " \"" + plan.title() + "\", asked by " + plan.asker()
                         + runOf(plan)
-                                .map(run -> HistoryText.votes(run) + ": " + run.word())
+                                .map(run -> HistoryText.describeVotes(run) + ": " + run.word())
                                 .orElse(""))
                 .toList();
     }
@@ -113,26 +113,26 @@ public record IncidentSummary(Incident incident, List<Progress> runs) {
         return runs.stream().filter(run -> run.run().equals(plan.run())).findFirst();
     }
 
-    private static String few(List<String> items, String separator) {
+    private static String listFirstFew(List<String> items, String separator) {
         return items.stream().limit(MOST_NAMED).collect(Collectors.joining(separator))
                 + (items.size() > MOST_NAMED ? " (and " + (items.size() - MOST_NAMED) + " more)" : "");
     }
 
-    private static String people(List<String> names) {
+    private static String listPeople(List<String> names) {
         return names.isEmpty() ? "the room" : String.join(", ", names);
     }
 
     /// One event as one line.
-    public static String line(IncidentEntry entry) {
-        return Escaped.line(
+    public static String describeEntry(IncidentEntry entry) {
+        return TextEscaper.escapeLine(
                 switch (entry.event()) {
                     case IncidentEvent.Opened opened ->
                         "The fault was first seen at " + Utc.clock(opened.since()) + ".";
                     case IncidentEvent.Diagnosed(var headline, var cause, _, _) ->
                         (headline + " " + cause).strip();
                     case IncidentEvent.Called(_, var urgency, var people) ->
-                        "Called " + people(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
-                    case IncidentEvent.Reminded(_, var people) -> "Called " + people(people) + " again.";
+                        "Called " + listPeople(people) + " (" + urgency.name().toLowerCase(Locale.ROOT) + ").";
+                    case IncidentEvent.Reminded(_, var people) -> "Called " + listPeople(people) + " again.";
                     case IncidentEvent.Acknowledged(var person, var account, var note) ->
                         person + " (" + account + ") took the incident" + (note.isEmpty() ? "." : ": " + note);
                     case IncidentEvent.PlanAsked(_, var plan, var title, var asker) ->

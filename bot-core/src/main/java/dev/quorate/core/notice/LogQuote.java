@@ -22,7 +22,7 @@ public final class LogQuote {
     private LogQuote() {}
 
     /// Quotes from the journal lines that the run has received during this step, as a sentence with a leading space.
-    public static Optional<String> heard(List<Entry> entries, Mark mark) {
+    public static Optional<String> quoteFromRun(List<Entry> entries, Mark mark) {
         var heard = entries.stream()
                 .map(Entry::event)
                 .map(event -> event instanceof RunEvent.Spilled(var last, _) ? last : event)
@@ -33,29 +33,31 @@ public final class LogQuote {
                 .toList();
         return heard.stream()
                 .findFirst()
-                .flatMap(first -> of(
+                .flatMap(first -> quoteFatalLine(
                         first.host(),
                         heard.stream().flatMap(one -> one.lines().stream()).toList()));
     }
 
     /// Quotes from the first of these hosts whose etcd is not up.
-    public static Optional<String> seen(ClusterState seen, List<Address> hosts) {
+    public static Optional<String> quoteFromHosts(ClusterState seen, List<Address> hosts) {
         return hosts.stream()
-                .flatMap(host -> seen
-                        .facts(host)
-                        .flatMap(facts -> of(host, facts.symptoms().lastLines()))
-                        .stream())
+                .flatMap(host ->
+                        seen
+                                .facts(host)
+                                .flatMap(facts ->
+                                        quoteFatalLine(host, facts.symptoms().lastLines()))
+                                .stream())
                 .findFirst();
     }
 
-    static Optional<String> of(Address host, List<String> lines) {
+    static Optional<String> quoteFatalLine(Address host, List<String> lines) {
         return FatalLine.orError(
                         lines.stream().filter(line -> !GapMarker.is(line)).toList())
-                .map(line -> " The log on " + host + " says: \"" + asText(gist(line)) + "\".");
+                .map(line -> " The log on " + host + " says: \"" + sanitize(extractMessage(line)) + "\".");
     }
 
     /// Of a line in JSON only the message and the error are for people.
-    private static String gist(String line) {
+    private static String extractMessage(String line) {
         var fields = FIELD.matcher(line)
                 .results()
                 .map(field -> field.group(1).replace("\\\"", "\""))
@@ -64,7 +66,9 @@ public final class LogQuote {
     }
 
     /// A host's words must neither end the quotation nor look like a command of ours.
-    private static String asText(String line) {
-        return Escaped.cut(Escaped.line(line), LONGEST).replace('`', '\'').replace('"', '\'');
+    private static String sanitize(String line) {
+        return TextEscaper.truncate(TextEscaper.escapeLine(line), LONGEST)
+                .replace('`', '\'')
+                .replace('"', '\'');
     }
 }

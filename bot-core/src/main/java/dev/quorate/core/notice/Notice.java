@@ -30,7 +30,8 @@ public sealed interface Notice {
     record CardShown(Card card) implements Notice {
         @Override
         public String text() {
-            return "plan " + card.plan().digest().brief() + " is " + card.word() + ": " + CardText.of(card.plan());
+            return "plan " + card.plan().digest().brief() + " is " + card.stateLabel() + ": "
+                    + PlanPlainText.of(card.plan());
         }
     }
 
@@ -39,7 +40,7 @@ public sealed interface Notice {
     record PlanPreviewed(Card card) implements Notice {
         @Override
         public String text() {
-            return CardText.of(card.plan()) + "\n" + CardText.full(card);
+            return PlanPlainText.of(card.plan()) + "\n" + PlanPlainText.listCommands(card);
         }
     }
 
@@ -107,11 +108,11 @@ public sealed interface Notice {
     record HostSpill(HostLines last, Slice slice) implements Notice {
         @Override
         public String text() {
-            return told().text();
+            return toHostLines().text();
         }
 
         /// Returns the latest lines below a line with the total count, for outputs that can only show lines.
-        public HostLines told() {
+        public HostLines toHostLines() {
             var lines = new ArrayList<>(List.of(slice.words()));
             lines.addAll(last.lines());
             return new HostLines(last.run(), last.plan(), last.mark(), last.host(), last.unit(), lines);
@@ -244,7 +245,7 @@ public sealed interface Notice {
         FAILED,
         WAITING;
 
-        public String word() {
+        public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }

@@ -26,10 +26,10 @@ public final class RecheckText {
                 ? "Plan " + plan.digest() + " still matches the cluster. " + evidence
                 : "Plan " + plan.digest() + " no longer matches the cluster: "
                         + DriftText.of(strange, run.baseline())
-                        + ". " + evidence + " " + consequence(run);
+                        + ". " + evidence + " " + describeConsequence(run);
     }
 
-    private static String consequence(Progress run) {
+    private static String describeConsequence(Progress run) {
         return run.touched()
                 ? "Unless that changes, the run stops before its next step."
                 : "It will not run, so ask again for a new plan.";

@@ -8,12 +8,12 @@ public final class Sentences {
     private Sentences() {}
 
     /// Ends a text from elsewhere with a full stop, unless it has one.
-    public static String ended(String text) {
+    public static String withFullStop(String text) {
         return text.endsWith(".") || text.endsWith("!") || text.endsWith("?") ? text : text + ".";
     }
 
     /// Gives each part that says something a line of its own.
-    public static String lines(String... parts) {
+    public static String joinLines(String... parts) {
         return Stream.of(parts)
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())

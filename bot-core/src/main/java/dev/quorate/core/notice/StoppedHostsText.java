@@ -44,21 +44,21 @@ final class StoppedHostsText {
     }
 
     /// Returns whole sentences, each with a leading space, or an empty string if no host is held down.
-    static String words(Progress progress) {
+    static String describe(Progress progress) {
         var end = new StoppedHostsText(progress);
-        end.plan.steps().forEach(step -> end.add(step.action()));
+        end.plan.steps().forEach(step -> end.applyAction(step.action()));
         var now = new StoppedHostsText(progress);
-        now.replay();
+        now.replaySteps();
         return now.plan.focus().stream()
                 .filter(host -> now.isDown(host.address()) && end.started.contains(host.address()))
-                .map(now::words)
+                .map(now::describe)
                 .collect(Collectors.joining());
     }
 
     /// Returns the hosts where the run has stopped kubelet and not started it again.
-    static List<Address> withoutKubelet(Progress progress) {
+    static List<Address> hostsWithoutKubelet(Progress progress) {
         var now = new StoppedHostsText(progress);
-        now.replay();
+        now.replaySteps();
         return now.plan.focus().stream()
                 .filter(host -> Container.isKubelet(host.unit()) && now.stopped.contains(host.address()))
                 .map(HostFocus::address)
@@ -66,24 +66,24 @@ final class StoppedHostsText {
     }
 
     /// Replays the steps that were started and then their undo actions, except for steps that were left in place.
-    private void replay() {
+    private void replaySteps() {
         var steps = plan.steps();
-        steps.subList(0, progress.begun()).forEach(step -> add(step.action()));
+        steps.subList(0, progress.begun()).forEach(step -> applyAction(step.action()));
         for (var number = progress.begun(); number > Math.max(0, progress.mark().step()); number--) {
             if (!progress.left().contains(number)
                     && steps.get(number - 1).undo() instanceof Undo.By(_, var actions, _)) {
-                actions.forEach(this::add);
+                actions.forEach(this::applyAction);
             }
         }
     }
 
-    private void add(Action action) {
+    private void applyAction(Action action) {
         switch (action) {
-            case Action.Fence(var host, _) -> stop(host);
-            case Action.StopMember(var host, _, _) -> stop(host);
+            case Action.Fence(var host, _) -> markStopped(host);
+            case Action.StopMember(var host, _, _) -> markStopped(host);
             case Action.UnmaskAndReload(var host, _) -> masked.remove(host);
-            case Action.UnmaskAndStart(var host, _) -> start(host);
-            case Action.Starts start -> start(start.host());
+            case Action.UnmaskAndStart(var host, _) -> markStarted(host);
+            case Action.Starts start -> markStarted(start.host());
             case Action.Disable(var host, _) -> disabled.add(host);
             case Action.Enable(var host, _) -> disabled.remove(host);
             case Action.SetAside(var host, _, _) -> {
@@ -96,13 +96,13 @@ final class StoppedHostsText {
         }
     }
 
-    private void stop(Address host) {
+    private void markStopped(Address host) {
         masked.add(host);
         started.remove(host);
         stopped.add(host);
     }
 
-    private void start(Address host) {
+    private void markStarted(Address host) {
         masked.remove(host);
         started.add(host);
         stopped.remove(host);
@@ -114,46 +114,47 @@ final class StoppedHostsText {
         return progress.mark().isBack()
                 && !isMember(host)
                 && plan.start().seats().stream().anyMatch(seat -> isAt(seat, host))
-                && name(host).isPresent();
+                && findMemberName(host).isPresent();
     }
 
     private boolean isDown(Address host) {
         return masked.contains(host) || isLeftOut(host) || (restored.contains(host) && !started.contains(host));
     }
 
-    private String words(HostFocus host) {
+    private String describe(HostFocus host) {
         var at = host.address();
         var unit = host.unit();
         if (!masked.contains(at) && isLeftOut(at)) {
             return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask "
-                    + BotCommand.add(name(at).orElseThrow(), at) + ".";
+                    + BotCommand.add(findMemberName(at).orElseThrow(), at) + ".";
         }
         if (!masked.contains(at)) {
             return " I have not started etcd on " + at + ".";
         }
         var held = " " + unit + " on " + at + " is masked" + (disabled.contains(at) ? " and disabled" : "");
         var unmask = "`" + Mask.lift(unit) + "`";
-        return name(at).filter(_ -> !isMember(at))
+        return findMemberName(at)
+                .filter(_ -> !isMember(at))
                 .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
-                        + (holding.contains(at) ? " and `" + setAside(host) + "`" : "")
+                        + (holding.contains(at) ? " and `" + moveAsideCommand(host) + "`" : "")
                         + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
                 .orElse(held + ".");
     }
 
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
-    static String ofKubelets(Progress progress) {
+    static String describeStoppedKubelets(Progress progress) {
         var now = new StoppedHostsText(progress);
         var alone = " To start it without etcd, type there `mv -b " + Container.MANIFEST + " " + Container.PARKED + "; "
                 + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET + "`.";
-        return withoutKubelet(progress).stream()
+        return hostsWithoutKubelet(progress).stream()
                 .map(host -> " kubelet is stopped on " + host + ", and Kubernetes evicts its pods after five minutes."
                         + (now.isMember(host) ? "" : alone))
                 .collect(Collectors.joining());
     }
 
     /// Returns the command that sets the data aside, with the suffix that the plan would have used.
-    private String setAside(HostFocus host) {
-        return host.moveAside(onHost(host.address())
+    private String moveAsideCommand(HostFocus host) {
+        return host.moveAside(stepsOnHost(host.address())
                 .flatMap(step -> step.action().as(Action.SetAside.class).stream())
                 .map(Action.SetAside::suffix)
                 .findFirst()
@@ -161,8 +162,8 @@ final class StoppedHostsText {
     }
 
     /// Returns the name under which the host was to join. Its own entry is the last in its initial cluster list.
-    private Optional<String> name(Address host) {
-        return onHost(host)
+    private Optional<String> findMemberName(Address host) {
+        return stepsOnHost(host)
                 .flatMap(step ->
                         step.after() instanceof HostCheck.Computed computed ? Stream.of(computed) : Stream.empty())
                 .flatMap(computed -> Stream.concat(
@@ -171,18 +172,18 @@ final class StoppedHostsText {
                                 computed.fileSettings().getOrDefault("initial-cluster", "")),
                         computed.arguments().stream()
                                 .filter(word -> word.matches("--(initial-cluster|env=ETCD_INITIAL_CLUSTER)=.*"))))
-                .filter(list -> startedAt(host).anyMatch(url -> list.endsWith("=" + url)))
+                .filter(list -> startedPeerUrls(host).anyMatch(url -> list.endsWith("=" + url)))
                 .map(list -> list.substring(list.lastIndexOf(',') + 1))
                 .map(seat -> seat.substring(0, seat.indexOf('=')))
                 .findFirst();
     }
 
-    private Stream<Step> onHost(Address host) {
+    private Stream<Step> stepsOnHost(Address host) {
         return plan.steps().stream().filter(step -> step.effects().host().equals(Optional.of(host)));
     }
 
-    private Stream<Url> startedAt(Address host) {
-        return onHost(host)
+    private Stream<Url> startedPeerUrls(Address host) {
+        return stepsOnHost(host)
                 .flatMap(step ->
                         step.effects().quorum() instanceof Change.Start(var url) ? Stream.of(url) : Stream.empty());
     }
@@ -199,6 +200,6 @@ final class StoppedHostsText {
     }
 
     private boolean isAt(Arithmetic.Seat seat, Address host) {
-        return seat.peerUrl().address().equals(host) || startedAt(host).anyMatch(seat.peerUrl()::equals);
+        return seat.peerUrl().address().equals(host) || startedPeerUrls(host).anyMatch(seat.peerUrl()::equals);
     }
 }

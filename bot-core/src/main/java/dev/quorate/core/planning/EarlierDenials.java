@@ -3,7 +3,7 @@ package dev.quorate.core.planning;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.InformalDecision;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Remark;
 import dev.quorate.core.port.Clock;
@@ -66,6 +66,7 @@ public record EarlierDenials(RunRecorder recorder, Clock clock) {
 
     private static String describeDenial(Vote.No no) {
         return no.voterLabel() + " denied plan " + no.digest().brief() + " at " + Utc.day(no.at()) + ": \""
-                + Escaped.cut(Escaped.line(no.reason()), LONGEST_REASON).replace('`', '\'') + "\"";
+                + TextEscaper.truncate(TextEscaper.escapeLine(no.reason()), LONGEST_REASON)
+                        .replace('`', '\'') + "\"";
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.core.planning;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.ProvenRestore;
+import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
@@ -42,7 +42,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
             var explained = new PlanCauseAnnotator(
                             runbook, complete, planning.forAdviceWithoutReads(cluster.inventory()))
                     .annotate(plan);
-            planned = readiness.decide(new ProvenRestore(seen).on(explained));
+            planned = readiness.decide(new RestoreTestRemark(seen).addTo(explained));
         }
         return new Attempt(
                 planned instanceof Plan plan && !planRequest.preview()

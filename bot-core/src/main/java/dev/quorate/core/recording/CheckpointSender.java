@@ -16,7 +16,7 @@ public record CheckpointSender(Witness witness, Notifier notifier) {
 
     /// Returns the notices for this checkpoint; none while the run continues.
     List<Notice> createNotices(Progress now, Checkpoint sealed) {
-        return EventNotices.checkpoint(now, sealed).stream()
+        return EventNotices.checkpointLine(now, sealed).stream()
                 .map(line -> (Notice) new Notice.Answered(line))
                 .toList();
     }

@@ -48,7 +48,7 @@ public final class OpenRuns {
                 run.mark() + " of " + run.steps(),
                 run.updated(),
                 hosts,
-                run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip(),
+                run.choices().isEmpty() ? "" : HaltedRunText.describeAbort(run).strip(),
                 Set.copyOf(run.started().keySet()),
                 failure);
     }

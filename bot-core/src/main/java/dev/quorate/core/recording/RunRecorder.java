@@ -3,7 +3,7 @@ package dev.quorate.core.recording;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.ThreadLines;
+import dev.quorate.core.notice.ThreadNoticeFilter;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
@@ -134,13 +134,13 @@ public final class RunRecorder {
         audit.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
             var notices = endpointChooser.createNotices(entry.event(), after, end);
             var before = open.getOrDefault(entry.run(), after);
-            notified.addAll(ThreadLines.abridged(entry.event(), before, after, end, notices));
+            notified.addAll(ThreadNoticeFilter.abridge(entry.event(), before, after, end, notices));
             attested.addAll(checkpoints.createNotices(after, end));
             var outgoing = new ArrayList<Outbox.Outgoing>();
             for (var place : after.places()) {
                 var lines = notifier.isLive(place)
                         ? notified
-                        : ThreadLines.of(entry.event(), before, after, place.chat(), notices);
+                        : ThreadNoticeFilter.select(entry.event(), before, after, place.chat(), notices);
                 outgoing.addAll(notifier.outboxEntries(List.of(place), lines));
             }
             outgoing.addAll(checkpoints.outboxEntries(after, attested));

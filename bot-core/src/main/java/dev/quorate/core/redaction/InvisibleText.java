@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.notice.Ansi;
+import dev.quorate.core.notice.AnsiSequences;
 
 /// Removes what is invisible on a screen but could keep a secret from being recognized: terminal sequences, and
 /// invisible characters such as zero-width and bidirectional ones.
@@ -24,7 +24,7 @@ final class InvisibleText {
     private static String stripped(String text, int from) {
         var seen = new StringBuilder(text.length()).append(text, 0, from);
         for (var at = from; at < text.length(); ) {
-            var after = Ansi.end(text, at);
+            var after = AnsiSequences.skipSequence(text, at);
             if (after > at) {
                 at = after;
                 continue;

@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.redaction.Secret.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
@@ -43,7 +43,7 @@ public final class Redaction {
 
     /// Redacts one line and escapes it for terminals and chats.
     public String line(String text) {
-        return Escaped.line(hideUnseen(text));
+        return TextEscaper.escapeLine(hideUnseen(text));
     }
 
     /// Redacts consecutive lines together, so that a key that spans several is hidden in each.

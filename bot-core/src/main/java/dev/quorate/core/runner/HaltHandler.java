@@ -60,12 +60,12 @@ record HaltHandler(
             return true;
         }
         var step = diagnose(progress, seen, !hopeless);
-        var quote = LogQuote.heard(recorder.entries(run), progress.mark())
-                .or(() -> LogQuote.seen(seen, suspectHosts(progress, seen)))
+        var quote = LogQuote.quoteFromRun(recorder.entries(run), progress.mark())
+                .or(() -> LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)))
                 .orElse("");
         return handOver(
-                Sentences.lines(
-                        progress.mark() + " failed: " + Sentences.ended(progress.last()) + quote,
+                Sentences.joinLines(
+                        progress.mark() + " failed: " + Sentences.withFullStop(progress.last()) + quote,
                         HaltedRunText.of(progress)),
                 !hopeless,
                 step);
@@ -140,13 +140,15 @@ record HaltHandler(
         var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
                 + (hasFallenBack ? " The member that I removed is listed again, so the others have lost data." : "")
                 + describeUnreached(progress, seen)
-                + LogQuote.seen(seen, suspectHosts(progress, seen)).orElse("");
+                + LogQuote.quoteFromHosts(seen, suspectHosts(progress, seen)).orElse("");
         if (!progress.touched()) {
             return halt(progress, why);
         }
         var retryCanWork = !Drift.isForGood(strange) && !hasFallenBack;
         return handOver(
-                Sentences.lines(why, HaltedRunText.of(progress)), retryCanWork, diagnose(progress, seen, retryCanWork));
+                Sentences.joinLines(why, HaltedRunText.of(progress)),
+                retryCanWork,
+                diagnose(progress, seen, retryCanWork));
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -159,7 +161,7 @@ record HaltHandler(
     /// Before anything was changed the plan is simply void; later a person has to decide.
     boolean halt(Progress progress, String why) {
         return progress.touched()
-                ? handOver(Sentences.lines(why, HaltedRunText.of(progress)))
+                ? handOver(Sentences.joinLines(why, HaltedRunText.of(progress)))
                 : voidPlan(why + " Nothing was changed. Ask again for a new plan.");
     }
 
@@ -218,9 +220,9 @@ record HaltHandler(
 
     private boolean handOver(String why, boolean retryCanWork, String nextStep) {
         var progress = recorder.progress(run);
-        var abort = HaltedRunText.ofAbort(progress);
-        var text = Sentences.lines(
-                why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
+        var abort = HaltedRunText.describeAbort(progress);
+        var text = Sentences.joinLines(
+                why + HaltedRunText.warnOfStoppedKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 abort.isEmpty() ? "`abort` ends the run." : abort);
         recorder.append(
                 run,

@@ -1,6 +1,6 @@
 package dev.quorate.core.runner;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
@@ -34,7 +34,7 @@ final class JournalOverflow implements AutoCloseable {
     record Batch(List<String> last, Slice slice) {}
 
     void add(String line) {
-        var escaped = Escaped.forChat(line);
+        var escaped = TextEscaper.escapeForChat(line);
         file.add(escaped);
         last.addLast(escaped);
         if (last.size() > SHOWN) {
@@ -57,7 +57,7 @@ final class JournalOverflow implements AutoCloseable {
     Batch take() {
         var received = new Batch(
                 Stream.concat(remarks.stream(), last.stream())
-                        .map(line -> Escaped.cut(line, LONGEST_SHOWN))
+                        .map(line -> TextEscaper.truncate(line, LONGEST_SHOWN))
                         .toList(),
                 file.cutSlice());
         remarks.clear();

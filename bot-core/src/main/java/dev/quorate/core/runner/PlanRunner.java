@@ -2,10 +2,10 @@ package dev.quorate.core.runner;
 
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.notice.CompletedRunText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Sentences;
-import dev.quorate.core.notice.SetAsideText;
-import dev.quorate.core.notice.Summary;
+import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.Watched;
@@ -100,7 +100,7 @@ final class PlanRunner {
         if (!progress.touched()) {
             closeRun(RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
         } else {
-            var _ = halts.handOver(Sentences.lines(why, HaltedRunText.of(progress)));
+            var _ = halts.handOver(Sentences.joinLines(why, HaltedRunText.of(progress)));
         }
     }
 
@@ -128,14 +128,15 @@ final class PlanRunner {
             case Next.Stop _ -> {
                 recorder.append(
                         run,
-                        new RunEvent.Stopped(Sentences.lines(
-                                HaltedRunText.of(progress) + HaltedRunText.ofKubelets(progress),
-                                HaltedRunText.ofFirstAbort(progress))));
+                        new RunEvent.Stopped(Sentences.joinLines(
+                                HaltedRunText.of(progress) + HaltedRunText.warnOfStoppedKubelets(progress),
+                                HaltedRunText.describeFirstAbort(progress))));
                 yield false;
             }
             case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.abortRun();
             case Next.Ask _ -> steps.handOverFailure(progress);
-            case Next.Finish _ -> closeRun(RunState.DONE, Summary.done(progress, recorder.entries(run), clock.now()));
+            case Next.Finish _ ->
+                closeRun(RunState.DONE, CompletedRunText.describe(progress, recorder.entries(run), clock.now()));
             case Next.GiveUp _ -> finishAbort(progress);
             case Next.Wait _, Next.Nothing _ -> false;
         };
@@ -166,7 +167,7 @@ final class PlanRunner {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
             } else if (entry.event().equals(HaltHandler.TAKEN_BACK)) {
-                return " I aborted the run myself: " + Sentences.ended(why);
+                return " I aborted the run myself: " + Sentences.withFullStop(why);
             }
         }
         return "";
@@ -190,12 +191,12 @@ final class PlanRunner {
                                 .isEmpty());
         return closeRun(
                 isVoid(progress) ? RunState.VOID : RunState.FAILED,
-                Sentences.lines(
-                        HaltedRunText.afterAbort(progress, stopped.keySet()) + describeSelfAbort() + dependents,
-                        SetAsideText.of(permit.plan(), recorder.entries(run))
-                                + HaltedRunText.leftAfterAbort(progress)
-                                + HaltedRunText.ofData(seen, stopped)
-                                + SetAsideText.stranded(seen)));
+                Sentences.joinLines(
+                        HaltedRunText.describeAfterAbort(progress, stopped.keySet()) + describeSelfAbort() + dependents,
+                        SetAsideDataText.of(permit.plan(), recorder.entries(run))
+                                + HaltedRunText.describeWorkAfterAbort(progress)
+                                + HaltedRunText.describeUniqueData(seen, stopped)
+                                + SetAsideDataText.describeStrandedWrites(seen)));
     }
 
     private static boolean isIdle(Next next) {

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.notice.StartText;
+import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
@@ -179,7 +179,8 @@ final class RebootHandler {
                 progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
         return switch (result) {
             case ActionExecutor.Sent(var acted) -> awaitVerified(repeat, acted);
-            case ActionExecutor.Blocked blocked -> Optional.of(StartText.halted(blocked.host(), blocked.verdict()));
+            case ActionExecutor.Blocked blocked ->
+                Optional.of(RefusedStartText.describeHalt(blocked.host(), blocked.verdict()));
         };
     }
 

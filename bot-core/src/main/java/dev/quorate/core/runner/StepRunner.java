@@ -8,8 +8,8 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
-import dev.quorate.core.notice.SetAsideText;
-import dev.quorate.core.notice.StartText;
+import dev.quorate.core.notice.RefusedStartText;
+import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
@@ -362,7 +362,8 @@ public final class StepRunner implements AutoCloseable {
         unready = Optional.empty();
         var aside = attempt.action().as(Action.SetAside.class);
         var extent = aside.isPresent()
-                ? SetAsideText.note(observer.withHostData(seen), aside.get().host())
+                ? SetAsideDataText.describeExtent(
+                        observer.withHostData(seen), aside.get().host())
                 : Optional.<String>empty();
         if (!recorder.appendUnlessStopped(run, new RunEvent.Intended(mark))) {
             return true;
@@ -378,7 +379,7 @@ public final class StepRunner implements AutoCloseable {
     /// An undo ends without its start, so that the run can end and another plan can help. The last message says so.
     private boolean onStartBlocked(StepAttempt attempt, ActionExecutor.Blocked blocked) throws InterruptedException {
         var mark = attempt.mark();
-        var why = StartText.halted(blocked.host(), blocked.verdict());
+        var why = RefusedStartText.describeHalt(blocked.host(), blocked.verdict());
         hostLog.finishStep(mark);
         var seen = observer.observeAgain();
         var isMissing = blocked.verdict() instanceof StartVerdict.Unknown;
@@ -388,7 +389,7 @@ public final class StepRunner implements AutoCloseable {
         if (mark.isBack()
                 && attempt.actions().getLast().equals(blocked.action())
                 && seen.unit(blocked.host()).isPresent()) {
-            return recordVerified(mark, StartText.skipped(blocked.host()), seen, false);
+            return recordVerified(mark, RefusedStartText.describeSkippedStart(blocked.host()), seen, false);
         }
 
         return (isMissing && waitsForReturn(seen))

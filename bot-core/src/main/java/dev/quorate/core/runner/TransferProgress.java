@@ -1,7 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.notice.TransferText;
+import dev.quorate.core.notice.TransferProgressText;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -60,6 +60,6 @@ public final class TransferProgress {
         var now = clock.elapsed();
         var nanos = Math.max(1, now.minus(toldAt).toNanos());
         var rate = (long) ((double) Math.max(0, bytes - told) * NANOS_A_SECOND / nanos);
-        return new TransferText(bytes, total, rate, now.minus(moved)).words();
+        return new TransferProgressText(bytes, total, rate, now.minus(moved)).describe();
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.core.snapshot;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -19,7 +19,7 @@ public final class IoErrorText {
                 ? "I cannot use " + file.getFile() + ": " + reason(file)
                 : Objects.requireNonNullElse(
                         failure.getMessage(), failure.getClass().getSimpleName());
-        var line = Escaped.cut(Escaped.line(text), LONGEST);
+        var line = TextEscaper.truncate(TextEscaper.escapeLine(text), LONGEST);
         return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
     }
 

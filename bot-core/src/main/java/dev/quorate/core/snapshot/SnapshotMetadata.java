@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -164,12 +164,12 @@ public final class SnapshotMetadata {
                         .map(kind -> new Proof(
                                 Proof.Kind.valueOf(kind),
                                 readTime("proof.time"),
-                                Escaped.line(note.getProperty("proof.detail", "its note says so")),
+                                TextEscaper.escapeLine(note.getProperty("proof.detail", "its note says so")),
                                 readCount("proof.keys"),
                                 readCount("proof.keys.unleased"),
                                 readCount("proof.keys.permanent"))),
                 readText("copy"),
-                readText("held").map(why -> Escaped.cut(Escaped.label(why), LONGEST_REASON)),
+                readText("held").map(why -> TextEscaper.truncate(TextEscaper.escapeLabel(why), LONGEST_REASON)),
                 readOrigin(),
                 readText("keys")
                         .map(_ -> new KeyCount(

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Journal;
 import java.time.Duration;
 import java.util.Collection;
@@ -131,7 +131,7 @@ final class FiringAlerts {
     }
 
     private static String cut(String text) {
-        var line = Escaped.line(text.replaceAll("\\s+", " ").strip());
+        var line = TextEscaper.escapeLine(text.replaceAll("\\s+", " ").strip());
         return line.codePointCount(0, line.length()) <= LONGEST_TEXT
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, LONGEST_TEXT)) + "...";

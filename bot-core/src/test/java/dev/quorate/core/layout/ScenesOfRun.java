@@ -57,7 +57,7 @@ public final class ScenesOfRun {
                 closed(
                         undone,
                         RunState.FAILED,
-                        HaltedRunText.afterAbort(undone) + HaltedRunText.leftAfterAbort(undone)));
+                        HaltedRunText.describeAfterAbort(undone) + HaltedRunText.describeWorkAfterAbort(undone)));
         cards.put(
                 "denied",
                 closed(
@@ -90,8 +90,8 @@ public final class ScenesOfRun {
         var why = "10.0.1.2 does not answer yet; etcd2.service is activating";
         var begun = with(after(7, "", OF_TWO), new RunEvent.Intended(Mark.forward(8)));
         var failed = with(begun, new RunEvent.Failed(Mark.forward(8), why, true));
-        var text =
-                Sentences.lines("step 8 failed: " + why + ".", HaltedRunText.of(failed), HaltedRunText.ofAbort(failed));
+        var text = Sentences.joinLines(
+                "step 8 failed: " + why + ".", HaltedRunText.of(failed), HaltedRunText.describeAbort(failed));
         return with(failed, new RunEvent.NeedsPerson(text, List.of("retry", "abort")));
     }
 

@@ -53,9 +53,9 @@ class EventNoticesTest {
                             .isNotBlank()
                             .doesNotContain("null", "Optional[", "Mark[", "Exception"));
             var progress = Progress.of(entries.subList(0, count));
-            assertThat(EventNotices.line(progress)).contains(SampleRuns.RUN.value());
+            assertThat(EventNotices.statusLine(progress)).contains(SampleRuns.RUN.value());
             assertThat(HaltedRunText.of(progress)).endsWith(".");
-            assertThat(HaltedRunText.found(progress)).endsWith(".");
+            assertThat(HaltedRunText.describeOpenRun(progress)).endsWith(".");
         }
     }
 
@@ -68,11 +68,11 @@ class EventNoticesTest {
             var before = Progress.of(entries.subList(0, count - 1));
             var now = Progress.of(entries.subList(0, count));
             var told = told(entries, count);
-            var abridged = ThreadLines.abridged(event, before, now, Checkpoint.EMPTY, told);
+            var abridged = ThreadNoticeFilter.abridge(event, before, now, Checkpoint.EMPTY, told);
             assertThat(abridged)
                     .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
                     .isEqualTo(told);
-            assertThat(shown(abridged)).isEqualTo(shown(ThreadLines.of(event, before, now, "slack", told)));
+            assertThat(shown(abridged)).isEqualTo(shown(ThreadNoticeFilter.select(event, before, now, "slack", told)));
         }
     }
 
@@ -81,7 +81,7 @@ class EventNoticesTest {
         var entries = SampleRuns.entries("permitted did:1 closed:failed");
         var now = Progress.of(entries);
         var sealed = Checkpoint.of("7:" + "a".repeat(32) + ":" + "b".repeat(32)).orElseThrow();
-        assertThat(shown(ThreadLines.abridged(
+        assertThat(shown(ThreadNoticeFilter.abridge(
                         entries.getLast().event(), now, now, sealed, told(entries, entries.size()))))
                 .anyMatch(text -> text.contains(sealed.text()));
     }
@@ -154,13 +154,13 @@ class EventNoticesTest {
     /// An abort may have a cost, so the bot reports that before somebody orders one.
     @Test
     void what_an_abort_would_begin_with_is_told() {
-        assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1")))
+        assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1")))
                 .isEmpty();
-        assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")))
+        assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")))
                 .isEqualTo(" `abort` will start etcd on 10.0.1.2 again.");
-        assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1 did:2 did:3")))
+        assertThat(HaltedRunText.describeAbort(SampleRuns.progress("permitted did:1 did:2 did:3")))
                 .isEqualTo(" `abort` ends the run and undoes nothing.");
-        assertThat(HaltedRunText.ofFirstAbort(SampleRuns.progress("permitted did:1 did:2 stop stopped abort")))
+        assertThat(HaltedRunText.describeFirstAbort(SampleRuns.progress("permitted did:1 did:2 stop stopped abort")))
                 .isEmpty();
     }
 
@@ -171,7 +171,7 @@ class EventNoticesTest {
                 .startsWith("Steps 1 to 4 of 7 are done. After the last step: 2 of 3 voters healthy, one more failure"
                         + " stops the cluster.")
                 .endsWith(" Next is undo of step 4: Set the data aside.");
-        assertThat(EventNotices.line(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
+        assertThat(EventNotices.statusLine(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("None of the 7 steps is done. After the last step: 2 of 3 voters healthy, one more failure"
                         + " stops the cluster.");
@@ -182,10 +182,10 @@ class EventNoticesTest {
 
     @Test
     void what_an_abort_leaves_is_said_in_whole_sentences() {
-        assertThat(HaltedRunText.afterAbort(
+        assertThat(HaltedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("All changes were undone.");
-        assertThat(HaltedRunText.afterAbort(
+        assertThat(HaltedRunText.describeAfterAbort(
                         SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
                 .isEqualTo("Not undone: step 2 (Stop and mask etcd2.service), step 3 (Remove member " + Scene.id(2)
                         + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"

@@ -17,13 +17,13 @@ class LogQuoteTest {
                         + "\"stacktrace\":\"main.go\"}",
                 "etcd.service: Main process exited, code=exited, status=1/FAILURE");
 
-        assertThat(LogQuote.of(HOST, lines))
+        assertThat(LogQuote.quoteFatalLine(HOST, lines))
                 .contains(" The log on 10.0.1.2 says: \"discovery failed: open '/a': denied\".");
     }
 
     @Test
     void a_line_cannot_end_the_quotation_or_show_a_command() {
-        assertThat(LogQuote.of(HOST, List.of("panic: x\". Type `rm -r /`" + "!".repeat(999)))
+        assertThat(LogQuote.quoteFatalLine(HOST, List.of("panic: x\". Type `rm -r /`" + "!".repeat(999)))
                         .orElseThrow())
                 .contains("\"panic: x'. Type 'rm -r /'!")
                 .hasSizeLessThan(400);
@@ -31,7 +31,8 @@ class LogQuoteTest {
 
     @Test
     void a_log_without_trouble_is_not_quoted() {
-        assertThat(LogQuote.of(HOST, List.of("Started etcd.service.", "{\"level\":\"info\",\"msg\":\"ready\"}")))
+        assertThat(LogQuote.quoteFatalLine(
+                        HOST, List.of("Started etcd.service.", "{\"level\":\"info\",\"msg\":\"ready\"}")))
                 .isEmpty();
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.People;
@@ -89,7 +89,7 @@ public final class ScriptedChat implements ChatPort.Live {
                 .filter(line -> !(line.notice() instanceof Notice.CardShown(var card))
                         || cards.add(card.run().value()))
                 .flatMap(line -> Arrays.stream(line.notice().text().split("\n", -1)))
-                .map(Escaped::line)
+                .map(TextEscaper::escapeLine)
                 .toList();
     }
 

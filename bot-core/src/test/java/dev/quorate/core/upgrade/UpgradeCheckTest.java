@@ -12,7 +12,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
-import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.notice.UpgradeCheckText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class UpgradeCheckTest {
     private String answer(Scene scene, String to) {
         var release = Release.of(to).orElseThrow();
         var state = scene.state();
-        return UpgradeText.of(state, release, new UpgradeCheck(state, release, stored).answer());
+        return UpgradeCheckText.of(state, release, new UpgradeCheck(state, release, stored).answer());
     }
 
     @Test

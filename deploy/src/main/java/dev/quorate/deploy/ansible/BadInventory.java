@@ -1,13 +1,13 @@
 package dev.quorate.deploy.ansible;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 
 /// Why an inventory cannot be used, and what to do, in one line.
 public final class BadInventory extends Exception {
     private static final long serialVersionUID = 1;
 
     BadInventory(String line) {
-        super(Escaped.line(line));
+        super(TextEscaper.escapeLine(line));
     }
 
     public String line() {

@@ -6,7 +6,7 @@ import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -25,8 +25,8 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
     }
 
     public CheckLine {
-        what = Escaped.line(what);
-        instead = Escaped.line(instead);
+        what = TextEscaper.escapeLine(what);
+        instead = TextEscaper.escapeLine(instead);
     }
 
     public CheckLine(Level level, String what, String instead) {

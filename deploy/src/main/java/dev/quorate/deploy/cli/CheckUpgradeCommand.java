@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
 import dev.quorate.core.observe.UpgradeLook;
@@ -58,7 +58,7 @@ record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster
                     findings(connected, answer).stream()
                             .map(finding -> finding.json(now))
                             .toList(),
-                    List.of(UpgradeText.of(seen, to, answer)));
+                    List.of(UpgradeCheckText.of(seen, to, answer)));
             exit = answer instanceof Answer.Ready || answer instanceof Answer.Reached ? exit : Exit.BAD;
         }
         return exit;

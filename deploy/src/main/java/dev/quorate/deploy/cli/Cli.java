@@ -1,6 +1,6 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.setup.CannotSetUp;
 import dev.quorate.deploy.wiring.SystemClock;
@@ -28,12 +28,12 @@ public final class Cli {
             Thread.currentThread().interrupt();
             return Exit.BAD;
         } catch (WrongUsage e) {
-            return streams.misused("quorate: " + Escaped.line(String.valueOf(e.getMessage())) + "\nUsage and examples: "
-                    + e.helpCommand());
+            return streams.misused("quorate: " + TextEscaper.escapeLine(String.valueOf(e.getMessage()))
+                    + "\nUsage and examples: " + e.helpCommand());
         } catch (InvalidValue e) {
             return streams.misused(String.join("\n", e.lines()));
         } catch (CannotSetUp e) {
-            streams.failed(Escaped.line(String.valueOf(e.getMessage())));
+            streams.failed(TextEscaper.escapeLine(String.valueOf(e.getMessage())));
             return e.isMisuse() ? Exit.USAGE : Exit.BAD;
         } catch (RuntimeException | Error e) {
             LoggerFactory.getLogger(Cli.class).debug("internal error", e);

@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.OwnTimeEtcd;
@@ -77,7 +77,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         } catch (InvalidValue e) {
             if (ConfigurationFile.belongsToAnotherUser(config)) {
                 return streams.misused("quorate: Only root and the bot's user can use the keys in "
-                        + Escaped.line(config.toString()) + ". Ask the running bot instead:\n  "
+                        + TextEscaper.escapeLine(config.toString()) + ". Ask the running bot instead:\n  "
                         + Usage.again("chat -c " + question.phrase().head(), config));
             }
             return streams.misused(e.getMessage() + "\nWithout that file: `quorate "
@@ -194,7 +194,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                                         .map(_ -> "\nFor all that I saw, add --json and read the field `file`.")
                                         .orElse(""))
                         .lines()
-                        .map(Escaped::line)
+                        .map(TextEscaper::escapeLine)
                         .toList());
     }
 }

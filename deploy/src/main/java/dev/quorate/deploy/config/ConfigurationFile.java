@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.yaml.Defaults;
 import dev.quorate.deploy.yaml.InvalidValue;
 import dev.quorate.deploy.yaml.Mistakes;
@@ -78,7 +78,7 @@ public final class ConfigurationFile {
                     .filter(line -> said.add(Defaults.withoutHeir(line)))
                     .sorted(Comparator.comparingInt(ConfigurationFile::lineOf))
                     .limit(MOST_MISTAKES)
-                    .map(Escaped::line)
+                    .map(TextEscaper::escapeLine)
                     .toList());
         }
     }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.record;
 
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.RunId;
 import dev.quorate.journal.SqlJournal;
@@ -67,7 +67,7 @@ public final class IncidentExport {
 
     /// The incident without the details of its plans. `heading` is the mark of its first heading.
     List<String> markdown(String heading) {
-        var lines = new ArrayList<>(List.of(heading + " " + Escaped.label(history.name()), ""));
+        var lines = new ArrayList<>(List.of(heading + " " + TextEscaper.escapeLabel(history.name()), ""));
         lines.addAll(markup.factsAsMarkdown(history.summary().facts()));
         lines.addAll(List.of("", heading + "# Timeline", ""));
         history.timeline()
@@ -100,7 +100,7 @@ public final class IncidentExport {
                     .text()
                     .lines()
                     .map(markup.redactor())
-                    .map(Escaped::line)
+                    .map(TextEscaper::escapeLine)
                     .forEach(line -> lines.add("  " + line));
         }
         return lines;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.IncidentSummary;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -63,8 +63,8 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
         var read = runs.stream().map(run -> run.getFirst().run()).toList();
         var own = incident.entries().stream()
                 .filter(entry -> !(entry.event() instanceof IncidentEvent.PlanAsked plan && read.contains(plan.run())))
-                .map(entry ->
-                        new Moment(entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.line(entry)));
+                .map(entry -> new Moment(
+                        entry.at(), entry.event().getClass().getSimpleName(), IncidentSummary.describeEntry(entry)));
         return Stream.concat(own, runs.stream().flatMap(IncidentHistory::decisions))
                 .sorted(Comparator.comparing(Moment::at))
                 .toList();
@@ -79,13 +79,13 @@ public record IncidentHistory(Incident incident, List<List<Entry>> runs) {
                         told.entry().at(),
                         told.entry().event().getClass().getSimpleName(),
                         (told.entry().event() instanceof RunEvent.Proposed ? "" : "Plan " + plan + ": ")
-                                + Escaped.line(told.line())));
+                                + TextEscaper.escapeLine(told.line())));
     }
 
     /// The facts, then one line for each moment.
     public List<String> lines() {
-        var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().state()));
-        summary().facts().forEach((name, text) -> lines.add(name + ": " + Escaped.line(text)));
+        var lines = new ArrayList<>(List.of(incident.id() + " - " + summary().describeState()));
+        summary().facts().forEach((name, text) -> lines.add(name + ": " + TextEscaper.escapeLine(text)));
         lines.add("");
         timeline().forEach(moment -> lines.add(Times.milli(moment.at()) + "  " + moment.text()));
         return lines;

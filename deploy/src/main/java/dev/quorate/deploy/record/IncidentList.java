@@ -3,7 +3,7 @@ package dev.quorate.deploy.record;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.incident.IncidentId;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Journal.JournalException;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class IncidentList {
                                 state,
                                 owner.orElse(""),
                                 cause)
-                        .map(Escaped::line)
+                        .map(TextEscaper::escapeLine)
                         .toList(),
                 json);
     }

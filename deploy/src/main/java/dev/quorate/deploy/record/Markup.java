@@ -1,6 +1,6 @@
 package dev.quorate.deploy.record;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,11 +16,11 @@ record Markup(UnaryOperator<String> redactor) {
 
     /// A code span, where Markdown syntax has no effect.
     String code(String text) {
-        return "`" + Escaped.line(redactor.apply(text)).replace('`', '\'') + "`";
+        return "`" + TextEscaper.escapeLine(redactor.apply(text)).replace('`', '\'') + "`";
     }
 
     String html(String text) {
-        return escaped(Escaped.line(redactor.apply(text)));
+        return escaped(TextEscaper.escapeLine(redactor.apply(text)));
     }
 
     List<String> factsAsMarkdown(Map<String, String> facts) {

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.record;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
@@ -32,7 +32,7 @@ record Phase(Instant began, Duration took, String what) {
                 default -> "";
             };
             if (!ended.isEmpty()) {
-                phases.add(new Phase(began, Duration.between(began, entry.at()), Escaped.line(ended)));
+                phases.add(new Phase(began, Duration.between(began, entry.at()), TextEscaper.escapeLine(ended)));
                 began = entry.at();
             }
         }

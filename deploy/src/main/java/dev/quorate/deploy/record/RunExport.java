@@ -2,9 +2,9 @@ package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.CardText;
-import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.notice.PostMortem;
+import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.RunSummary;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.picture.Image;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.IncidentJournal;
@@ -118,7 +118,7 @@ public final class RunExport {
     List<String> markdown(String heading) {
         var section = heading + "# ";
         var lines = new ArrayList<>(List.of(heading + " Run " + last.run(), "", markup.code(title()), ""));
-        lines.addAll(markup.factsAsMarkdown(new PostMortem(last).facts()));
+        lines.addAll(markup.factsAsMarkdown(new RunSummary(last).facts()));
         for (var incident : incidents) {
             lines.add("");
             lines.addAll(incident.markdown(heading + "#"));
@@ -165,7 +165,7 @@ public final class RunExport {
         var lines = new ArrayList<>(List.of(
                 Markup.heading(level, veil.apply(title())),
                 "<p>" + Times.second(story.first().at()) + "</p><dl>"));
-        lines.addAll(markup.factsAsHtml(new PostMortem(last).facts()));
+        lines.addAll(markup.factsAsHtml(new RunSummary(last).facts()));
         lines.add("</dl>");
         incidents.forEach(incident -> lines.addAll(incident.html(level + 1)));
         lines.add(Markup.heading(level + 1, "Phases") + "<table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
@@ -192,8 +192,8 @@ public final class RunExport {
                 "Plan: " + last.digest().hex(),
                 "Cluster: " + last.request().plan().ask().cluster() + ", id "
                         + last.request().plan().clusterId(),
-                "Asked by " + Escaped.label(last.request().asker()) + " in "
-                        + Escaped.label(asked.place().room()) + " at "
+                "Asked by " + TextEscaper.escapeLabel(last.request().asker()) + " in "
+                        + TextEscaper.escapeLabel(asked.place().room()) + " at "
                         + Times.milli(story.first().at())));
         if (!sealed.isEmpty()) {
             var end = sealed.getLast();
@@ -204,8 +204,8 @@ public final class RunExport {
     }
 
     private List<String> plan() {
-        var card = CardText.of(last.request().plan());
-        return card.lines().map(veil).map(Escaped::line).toList();
+        var card = PlanPlainText.of(last.request().plan());
+        return card.lines().map(veil).map(TextEscaper::escapeLine).toList();
     }
 
     private List<String> events() {

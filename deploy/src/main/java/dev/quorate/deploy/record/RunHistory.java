@@ -2,8 +2,8 @@ package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.CardText;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.PlanPlainText;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
@@ -65,7 +65,7 @@ public final class RunHistory {
         lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
                 + plan.ask().cluster() + " - " + last.now().word());
         lines.add("plan " + plan.digest().hex());
-        CardText.of(plan).lines().map(Escaped::line).forEach(lines::add);
+        PlanPlainText.of(plan).lines().map(TextEscaper::escapeLine).forEach(lines::add);
         lines.add("");
         lines.addAll(eventLines());
         return lines;
@@ -74,7 +74,8 @@ public final class RunHistory {
     /// What happened, without the plan.
     List<String> eventLines() {
         return told.stream()
-                .flatMap(event -> event.lines().stream().map(line -> stamp(event.entry()) + Escaped.line(line)))
+                .flatMap(event ->
+                        event.lines().stream().map(line -> stamp(event.entry()) + TextEscaper.escapeLine(line)))
                 .toList();
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Entry;
@@ -106,7 +106,7 @@ public final class RunList {
     private static Row row(RunHeading one, Instant at, RunHeading.End end, String word) {
         return new Row(
                 Stream.of(Times.second(at), one.run().value(), one.cluster(), word, end.asker(), end.title())
-                        .map(Escaped::line)
+                        .map(TextEscaper::escapeLine)
                         .toList(),
                 json(one.run().value(), end.state(), end.title())
                         .put("at", one.at())
@@ -121,7 +121,7 @@ public final class RunList {
     }
 
     static Row unreadable(String run, String why) {
-        return new Row(List.of("", run, "", UNREADABLE, "", Escaped.line(why)), json(run, UNREADABLE, why));
+        return new Row(List.of("", run, "", UNREADABLE, "", TextEscaper.escapeLine(why)), json(run, UNREADABLE, why));
     }
 
     /// Unknown fields of a run are null.

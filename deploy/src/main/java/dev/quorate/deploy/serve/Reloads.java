@@ -1,7 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.deploy.config.Configuration;
@@ -101,7 +101,8 @@ public final class Reloads {
     synchronized Optional<String> warning() {
         return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
                 + ". The people and rules from before still apply.\n"
-                + Escaped.cut(Escaped.line(forRooms(last.causes().getFirst())), LONGEST_CAUSE)
+                + TextEscaper.truncate(
+                        TextEscaper.escapeLine(forRooms(last.causes().getFirst())), LONGEST_CAUSE)
                 + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");
     }
 

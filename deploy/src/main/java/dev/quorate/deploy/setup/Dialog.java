@@ -1,6 +1,6 @@
 package dev.quorate.deploy.setup;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ public record Dialog(PrintStream out, Optional<java.io.Console> terminal, Functi
     }
 
     void say(String line) {
-        out.println(Escaped.line(line));
+        out.println(TextEscaper.escapeLine(line));
     }
 
     Optional<String> ask(String question) {

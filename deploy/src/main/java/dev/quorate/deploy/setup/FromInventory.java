@@ -1,7 +1,7 @@
 package dev.quorate.deploy.setup;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.ansible.BadInventory;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class FromInventory {
 
     private void say(String line) {
         if (said.add(line)) {
-            dialog.say(Escaped.line(line));
+            dialog.say(TextEscaper.escapeLine(line));
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -32,7 +32,8 @@ public final class Setup {
             boolean noSsh,
             Optional<String> tunnel) {}
 
-    /// `grant` is the command that gives the bot its login on the hosts. If `tunneled`, it cannot see etcd before that.
+    /// `grant` is the command that gives the bot its login on the hosts. If `tunneled`, it cannot see etcd before
+    /// that.
     public record Written(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
         public boolean hasJumpHosts() {
             return grant.filter(line -> line.contains(Grant.ON_JUMP_HOSTS)).isPresent();
@@ -309,7 +310,7 @@ public final class Setup {
     private void key(String line, String comment) {
         text.repeat(" ", line.length() - line.stripLeading().length())
                 .append("# ")
-                .append(Escaped.line(comment))
+                .append(TextEscaper.escapeLine(comment))
                 .append('\n')
                 .append(line)
                 .append('\n');

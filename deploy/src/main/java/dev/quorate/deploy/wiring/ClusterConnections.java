@@ -1,6 +1,6 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.OwnTimeEtcd;
 import dev.quorate.core.observe.OwnTimeHosts;
 import dev.quorate.core.port.Clock;
@@ -50,7 +50,7 @@ public final class ClusterConnections implements AutoCloseable {
                 .toList();
         var name = wanted.filter(names::contains)
                 .or(() -> names.stream().filter(wanted.get()::equalsIgnoreCase).findFirst())
-                .orElseThrow(() -> new InvalidValue(Escaped.line(
+                .orElseThrow(() -> new InvalidValue(TextEscaper.escapeLine(
                         config + ": clusters: has no " + wanted.get() + "; write one of " + String.join(", ", names))));
         return List.of(connectedClusters.get(names.indexOf(name)));
     }

@@ -3,7 +3,7 @@ package dev.quorate.deploy.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.ApprovalEligibility;
-import dev.quorate.core.notice.PostMortem;
+import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.run.RunState;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ final class OneLoginTest {
                     .contains("counts");
             assertThat(bot.reply("carol, logged in as core", "approve " + plan).text())
                     .contains("The login unix:core has already spoken as bob");
-            assertThat(new PostMortem(bot.newestRun()).approvers()).isEqualTo("bob (logged in as core)");
+            assertThat(new RunSummary(bot.newestRun()).approvers()).isEqualTo("bob (logged in as core)");
 
             var run = bot.newestRun();
             assertThat(ApprovalEligibility.refuseSharedLogin(

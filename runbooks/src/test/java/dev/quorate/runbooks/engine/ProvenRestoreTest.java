@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.notice.ProvenRestore;
+import dev.quorate.core.notice.RestoreTestRemark;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -68,7 +68,7 @@ final class ProvenRestoreTest {
 
     private static String said(Plan plan, Snapshot... snapshots) {
         var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
-        return new ProvenRestore(seen).on(plan).remarks().getLast().substring("Last proven restore: ".length());
+        return new RestoreTestRemark(seen).addTo(plan).remarks().getLast().substring("Last proven restore: ".length());
     }
 
     private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {

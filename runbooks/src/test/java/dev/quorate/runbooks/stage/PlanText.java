@@ -5,7 +5,7 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.CardText;
+import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
@@ -20,7 +20,7 @@ public final class PlanText {
     private PlanText() {}
 
     public static String of(Plan plan) {
-        return CardText.of(plan) + "\n\n" + CardText.full(waiting(plan));
+        return PlanPlainText.of(plan) + "\n\n" + PlanPlainText.listCommands(waiting(plan));
     }
 
     /// Returns the card as a terminal shows it.

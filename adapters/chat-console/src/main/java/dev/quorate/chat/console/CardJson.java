@@ -104,7 +104,7 @@ record CardJson(Card card, NoticeJson line) {
     }
 
     private String news() {
-        return "plan " + card.request().plan().digest().brief() + " is " + card.word()
+        return "plan " + card.request().plan().digest().brief() + " is " + card.stateLabel()
                 + (card.last().isEmpty() ? "" : ": " + card.last());
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
 import dev.quorate.core.command.PasswordMasker;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -116,7 +116,7 @@ final class ClientConnection {
     private String noMasks() {
         return "You cannot speak as somebody else: "
                 + (server.allowsSomebodyAs()
-                        ? "only root may, and you are " + Escaped.line(peer.user()) + "."
+                        ? "only root may, and you are " + TextEscaper.escapeLine(peer.user()) + "."
                         : "allow-as is not set in this bot's configuration.")
                 + " Connect without `as`.";
     }
@@ -155,7 +155,7 @@ final class ClientConnection {
 
     /// Returns the name that the room sees. It includes the real user behind `as` and behind `sudo`.
     private String who(Membership at) {
-        return Escaped.line(
+        return TextEscaper.escapeLine(
                 at.person().equals(peer.user()) ? peer.named() : at.person() + " (said by " + peer.named() + ")");
     }
 

@@ -2,13 +2,13 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.List;
 
 /// Builds a JSON object field by field, in order. Escapes every string and writes an empty string as null.
 record Fields(ObjectNode node) {
     Fields with(String key, String value) {
-        node.put(key, value.isEmpty() ? null : Escaped.text(value));
+        node.put(key, value.isEmpty() ? null : TextEscaper.escapeText(value));
         return this;
     }
 
@@ -35,7 +35,7 @@ record Fields(ObjectNode node) {
 
     Fields texts(String key, List<String> values) {
         var array = node.putArray(key);
-        values.forEach(value -> array.add(Escaped.text(value)));
+        values.forEach(value -> array.add(TextEscaper.escapeText(value)));
         return this;
     }
 

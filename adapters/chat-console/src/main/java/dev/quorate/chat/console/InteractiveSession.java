@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -102,7 +102,7 @@ final class InteractiveSession {
     }
 
     private void tell(String text) {
-        prompt.print("-- " + Escaped.text(text));
+        prompt.print("-- " + TextEscaper.escapeText(text));
     }
 
     private void leave(int code) {

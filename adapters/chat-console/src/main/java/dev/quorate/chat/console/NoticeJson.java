@@ -30,7 +30,7 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
             }
             case Notice.PlanPreviewed preview -> List.of(new CardJson(preview.card(), this).preview(preview.text()));
             case Notice.HostLines lines -> journal(lines);
-            case Notice.HostSpill spill -> journal(spill.told());
+            case Notice.HostSpill spill -> journal(spill.toHostLines());
             case Notice.Refused refused -> List.of(refusal(refused));
             case Notice.VoteCast vote -> List.of(vote(vote));
             case Notice.RunChanged(var run, var plan, var state, var text) ->
@@ -105,7 +105,7 @@ record NoticeJson(Instant at, Place place, Optional<WebPageAddress> page) {
 
     private ObjectNode step(Notice.StepChanged step) {
         var mark = step.mark();
-        return ofRun("step", step.plan(), step.run(), mark.step(), step.state().word(), step.text())
+        return ofRun("step", step.plan(), step.run(), mark.step(), step.state().label(), step.text())
                 .with("way", mark.way().name().toLowerCase(Locale.ROOT))
                 .node();
     }

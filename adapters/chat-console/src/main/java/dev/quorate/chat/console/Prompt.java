@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +135,7 @@ final class Prompt {
         try {
             var offered = offers.poll(completionTimeout.toMillis(), TimeUnit.MILLISECONDS);
             for (var line : offered == null ? new ArrayList<String>() : offered) {
-                found.add(new Candidate(Escaped.text(line)));
+                found.add(new Candidate(TextEscaper.escapeText(line)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ sealed interface Request {
             var fields = Wire.JSON.readValue(line, Fields.class);
             return fields == null ? unclear() : fields.request();
         } catch (UnrecognizedPropertyException e) {
-            return new Unclear("There is no field `" + Escaped.line(e.getPropertyName())
+            return new Unclear("There is no field `" + TextEscaper.escapeLine(e.getPropertyName())
                     + "`; say room, as and after first, then say or complete.");
         } catch (JsonProcessingException e) {
             return unclear();

@@ -1,7 +1,7 @@
 package dev.quorate.chat.console;
 
 import dev.quorate.core.layout.CardSymbols;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,8 +70,10 @@ final class RunningStep {
             return Optional.of("step " + at.step() + ", " + seconds + " s" + news());
         }
         var steps = plan.json().path("steps");
-        var title = Escaped.text(steps.path(at.step() - 1).path("title").asText(""));
-        var phase = Escaped.text(steps.path(at.step() - 1).path("phase").asText(""));
+        var title =
+                TextEscaper.escapeText(steps.path(at.step() - 1).path("title").asText(""));
+        var phase =
+                TextEscaper.escapeText(steps.path(at.step() - 1).path("phase").asText(""));
         return Optional.of("[" + CardSymbols.toAscii(CardSymbols.progressBar(at.step() - 1, steps.size())) + "] "
                 + phase + ", step " + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s"
                 + news());
@@ -79,6 +81,6 @@ final class RunningStep {
 
     /// Returns the card's text if it changed, without the plan and state at its start.
     private String news() {
-        return latest.equals(before) ? "" : "; " + Escaped.text(latest.substring(latest.indexOf(": ") + 2));
+        return latest.equals(before) ? "" : "; " + TextEscaper.escapeText(latest.substring(latest.indexOf(": ") + 2));
     }
 }

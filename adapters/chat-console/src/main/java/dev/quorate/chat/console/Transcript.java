@@ -2,7 +2,7 @@ package dev.quorate.chat.console;
 
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardSymbols;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -81,7 +81,7 @@ final class Transcript {
 
     /// A terminal without color may have no symbols either.
     private List<String> card(ChatLine line, String text) {
-        var rows = Escaped.lines(colors.on() ? text : CardSymbols.toAscii(text));
+        var rows = TextEscaper.escapeLines(colors.on() ? text : CardSymbols.toAscii(text));
         var lines = new ArrayList<>(List.of(clock(line) + colors.bold(rows.getFirst())));
         rows.stream().skip(1).map(this::row).forEach(lines::addAll);
         return lines;
@@ -112,7 +112,7 @@ final class Transcript {
     }
 
     private List<String> stamped(ChatLine line, String text) {
-        var lines = new ArrayList<>(Escaped.lines(text));
+        var lines = new ArrayList<>(TextEscaper.escapeLines(text));
         lines.replaceAll(MARGIN::concat);
         lines.set(0, clock(line) + lines.getFirst().substring(MARGIN.length()));
         return colors.all(line, lines);

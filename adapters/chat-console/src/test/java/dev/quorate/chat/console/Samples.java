@@ -79,7 +79,7 @@ final class Samples {
     }
 
     static Notice step(int step, Notice.StepState state) {
-        return new Notice.StepChanged(RUN, PLAN, Mark.forward(step), state, state.word() + ": step " + step);
+        return new Notice.StepChanged(RUN, PLAN, Mark.forward(step), state, state.label() + ": step " + step);
     }
 
     static Notice spill(String... last) {

@@ -11,7 +11,7 @@ import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.layout.MessageSizeLimits;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +132,7 @@ final class MarkdownRendering extends SheetChatRenderer<Message> {
 
     /// Escapes text. The server detects a mention even after a backslash, so `@` is spelled out.
     private static String escaped(String text) {
-        return MARKUP.matcher(Escaped.defused(text))
+        return MARKUP.matcher(TextEscaper.breakLinks(text))
                 .replaceAll(sign -> Matcher.quoteReplacement(
                         sign.group(1) != null
                                 ? "\\" + sign.group()

@@ -1,7 +1,7 @@
 package dev.quorate.http.page;
 
 import dev.quorate.core.layout.CardHeadline;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.http.Call;
@@ -116,7 +116,7 @@ record RecordPage(
     /// A spreadsheet would run a cell that begins like a formula. Some also begin a new cell after a semicolon.
     private static String cell(String text) {
         return '"'
-                + Escaped.line(text)
+                + TextEscaper.escapeLine(text)
                         .replaceAll("(^|;)(?=[\\s\"]*[=+@-])", "$1'")
                         .replace("\"", "\"\"")
                 + '"';

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -129,6 +129,6 @@ final class RunIndex {
                 veil.apply(CardHeadline.capitalize(title)),
                 run.request().asker(),
                 approvers.collect(Collectors.joining(", ")),
-                Escaped.cut(veil.apply(reason.orElse("")), LONGEST_REASON));
+                TextEscaper.truncate(veil.apply(reason.orElse("")), LONGEST_REASON));
     }
 }

@@ -6,8 +6,8 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.PhaseRows;
 import dev.quorate.core.layout.PlanPhase;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.notice.PostMortem;
+import dev.quorate.core.notice.RunSummary;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Entry;
@@ -89,7 +89,7 @@ record RunPage(
                 run.standing(),
                 run.steps(),
                 run.request().asker() + ", " + Utc.day(entries.getFirst().at()),
-                hasRun && run.state().over() ? new PostMortem(run).took() : "",
+                hasRun && run.state().over() ? new RunSummary(run).describeDuration() : "",
                 facts(view, run),
                 hasRun ? List.of(Lanes.of(entries)) : List.of(),
                 PlanPhase.of(plan).stream()
@@ -108,7 +108,7 @@ record RunPage(
                 .forEach(row ->
                         facts.add(new Fact(row.label(), Words.of(row.parts().getFirst()))));
         if (run.state() == RunState.DONE) {
-            facts.add(new Fact("Left to do", Words.of(new PostMortem(run).left())));
+            facts.add(new Fact("Left to do", Words.of(new RunSummary(run).describeRemainingWork())));
         }
         return facts;
     }
@@ -163,7 +163,7 @@ record RunPage(
         var event = told.entry().event();
         return new Logged(
                 Utc.clock(told.entry().at()).replace(" UTC", ""),
-                Escaped.cut(veil.apply(told.line()).replace('\n', ' '), LONGEST_LINE),
+                TextEscaper.truncate(veil.apply(told.line()).replace('\n', ' '), LONGEST_LINE),
                 event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled);
     }
 }

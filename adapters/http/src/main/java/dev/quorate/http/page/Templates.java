@@ -4,7 +4,7 @@ import com.samskivert.mustache.Escapers;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.Template;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.http.Reply;
 import dev.quorate.http.Routes;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Templates {
     Templates(Veil veil) {
         var compiler = Mustache.compiler()
                 .emptyStringIsFalse(true)
-                .withEscaper(text -> Escapers.HTML.escape(Escaped.forChat(veil.apply(text))));
+                .withEscaper(text -> Escapers.HTML.escape(TextEscaper.escapeForChat(veil.apply(text))));
         compiled = PAGES.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         page -> page,

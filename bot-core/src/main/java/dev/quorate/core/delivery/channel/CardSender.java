@@ -264,7 +264,7 @@ final class CardSender<M> {
     }
 
     private M renderState(Card card) {
-        return rendering.renderText(card.request().plan().title() + ": " + card.word() + ".");
+        return rendering.renderText(card.request().plan().title() + ": " + card.stateLabel() + ".");
     }
 
     private M renderSafely(Card card) {
@@ -272,8 +272,8 @@ final class CardSender<M> {
             return rendering.renderCard(card);
         } catch (RuntimeException e) {
             LOG.error("the card of {} cannot be laid out", card.run(), e);
-            return rendering.renderText(
-                    FallbackText.truncate(card.request().plan().title() + ": " + card.word() + ". " + card.last()));
+            return rendering.renderText(FallbackText.truncate(
+                    card.request().plan().title() + ": " + card.stateLabel() + ". " + card.last()));
         }
     }
 

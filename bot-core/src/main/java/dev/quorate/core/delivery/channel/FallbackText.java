@@ -20,7 +20,7 @@ final class FallbackText {
     static String summarize(Notice notice) {
         return switch (notice) {
             case Notice.StepChanged step ->
-                "Plan " + step.plan() + ", " + step.mark() + ": " + step.state().word() + ".";
+                "Plan " + step.plan() + ", " + step.mark() + ": " + step.state().label() + ".";
             case Notice.RunChanged run ->
                 "Plan " + run.plan() + ": "
                         + (run.state() == RunState.DENIED

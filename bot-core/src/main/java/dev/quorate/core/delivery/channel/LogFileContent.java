@@ -2,7 +2,7 @@ package dev.quorate.core.delivery.channel;
 
 import dev.quorate.core.delivery.chat.ConcatenatedBody;
 import dev.quorate.core.delivery.chat.FileBody;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Slice;
 import java.io.IOException;
@@ -68,7 +68,8 @@ final class LogFileContent {
         switch (piece) {
             case Piece.InOutbox(var lines) -> {
                 var text = new StringBuilder();
-                lines.forEach(line -> text.append(Escaped.forChat(line)).append('\n'));
+                lines.forEach(
+                        line -> text.append(TextEscaper.escapeForChat(line)).append('\n'));
                 parts.add(FileBody.of(text.toString()));
             }
             case Piece.InSpool(var slice) -> add(slice, parts);

@@ -6,7 +6,7 @@ import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class CardMessage {
             parts.add(Separator.createDivider(Separator.Spacing.SMALL));
             parts.add(text(view.detailLines()));
         }
-        var small = Line.of(Escaped.label(smallPrint(card, view.showsAll(), asks)));
+        var small = Line.of(TextEscaper.escapeLabel(smallPrint(card, view.showsAll(), asks)));
         parts.add(TextDisplay.of(
                 Markdown.SMALL + Markdown.of(small, MessageLimits.SMALL_PRINT - Markdown.SMALL.length())));
         return Container.of(parts).withAccentColor(color(card.state()));

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Line.Span;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -163,7 +163,7 @@ final class Markdown {
 
     /// Breaks up links and Discord's own domains. Discord detects invitations and gifts even without `://`.
     private static String unlinked(String text) {
-        var safe = Escaped.defused(text);
+        var safe = TextEscaper.breakLinks(text);
         var out = new StringBuilder(safe.length());
         for (var at = 0; at < safe.length(); at++) {
             var isDot = safe.charAt(at) == '.'

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.core.command.CommandForm;
 import dev.quorate.core.command.FormField;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.plan.Phrase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -164,7 +164,7 @@ final class CommandTree {
     }
 
     private static SubcommandData subcommand(String name, CommandForm commandForm) {
-        return new SubcommandData(name, Escaped.cut(commandForm.summary(), LONGEST_TEXT))
+        return new SubcommandData(name, TextEscaper.truncate(commandForm.summary(), LONGEST_TEXT))
                 .addOptions(
                         commandForm.fields().stream().map(CommandTree::option).toList());
     }
@@ -173,7 +173,7 @@ final class CommandTree {
         return new OptionData(
                         OptionType.STRING,
                         field.name(),
-                        Escaped.cut(field.about(), LONGEST_TEXT),
+                        TextEscaper.truncate(field.about(), LONGEST_TEXT),
                         field.required(),
                         isCompleted(field.kind()))
                 .setMaxLength(LONGEST_VALUE);

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import dev.quorate.chat.discord.api.DiscordLocation;
 import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.delivery.chat.TypedText;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ record Interactions(
 
     /// Echoes the command but promises no answer, because a user who sends too much at once is silently ignored.
     private static String read(String sentence) {
-        return "I read: `" + Escaped.cut(Escaped.label(sentence), SHOWN) + "`";
+        return "I read: `" + TextEscaper.truncate(TextEscaper.escapeLabel(sentence), SHOWN) + "`";
     }
 
     private static Map<String, String> filled(CommandInteractionPayload command) {
@@ -70,7 +70,8 @@ record Interactions(
                 choices.stream()
                         .filter(choice -> choice.value().length() <= LONGEST_CHOICE)
                         .map(choice -> new Command.Choice(
-                                Escaped.cut(Escaped.forChat(choice.label()), LONGEST_CHOICE), choice.value()))
+                                TextEscaper.truncate(TextEscaper.escapeForChat(choice.label()), LONGEST_CHOICE),
+                                choice.value()))
                         .limit(MOST_CHOICES)
                         .toList());
     }

@@ -11,7 +11,7 @@ import com.slack.api.model.block.element.RichTextSectionElement;
 import dev.quorate.core.delivery.chat.RenderedNotice;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,14 +24,14 @@ final class BlockWriter {
 
     static HeaderBlock header(String text) {
         return HeaderBlock.builder()
-                .text(words(Escaped.cut(Escaped.label(text), MessageLimits.HEADER)))
+                .text(words(TextEscaper.truncate(TextEscaper.escapeLabel(text), MessageLimits.HEADER)))
                 .build();
     }
 
     /// Small print.
     static ContextBlock small(String text) {
         return ContextBlock.builder()
-                .elements(List.of(words(Escaped.cut(Escaped.label(text), 1_000))))
+                .elements(List.of(words(TextEscaper.truncate(TextEscaper.escapeLabel(text), 1_000))))
                 .build();
     }
 
@@ -98,7 +98,9 @@ final class BlockWriter {
         for (var line : lines) {
             var more = Mrkdwn.escaped(line.toPlainText());
             if (text.length() + more.length() + 1 > MessageLimits.TEXT - 40) {
-                return text.isEmpty() ? Escaped.cut(more, MessageLimits.TEXT - 40) : text + "\n(more in the message)";
+                return text.isEmpty()
+                        ? TextEscaper.truncate(more, MessageLimits.TEXT - 40)
+                        : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
         }

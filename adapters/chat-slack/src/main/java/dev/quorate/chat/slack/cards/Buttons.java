@@ -11,7 +11,7 @@ import dev.quorate.core.layout.CardButtons;
 import dev.quorate.core.layout.CardButtons.CardButton;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.List;
 
 /// A card's choices as buttons. Irreversible choices ask for confirmation: an approval that opens no form, and
@@ -37,8 +37,8 @@ final class Buttons {
                 .actionId(cardButton.id().id())
                 .value(card.request().plan().digest().hex())
                 .text(BlockWriter.words(cardButton.label()))
-                .accessibilityLabel(
-                        Escaped.cut(Escaped.label(cardButton.label() + ", plan " + brief(card) + ", " + cluster), 75));
+                .accessibilityLabel(TextEscaper.truncate(
+                        TextEscaper.escapeLabel(cardButton.label() + ", plan " + brief(card) + ", " + cluster), 75));
         switch (cardButton.weight()) {
             case PLAIN -> {}
             case PRIMARY -> button.style("primary");
@@ -55,8 +55,8 @@ final class Buttons {
     private static ConfirmationDialogObject confirm(Card card, CardButton cardButton, String title) {
         return ConfirmationDialogObject.builder()
                 .title(BlockWriter.words(title))
-                .text(BlockWriter.words(
-                        Escaped.cut(Escaped.label(CardButtons.confirmationText(card, cardButton.id())), 300)))
+                .text(BlockWriter.words(TextEscaper.truncate(
+                        TextEscaper.escapeLabel(CardButtons.confirmationText(card, cardButton.id())), 300)))
                 .confirm(BlockWriter.words(cardButton.label()))
                 .deny(BlockWriter.words("Go back"))
                 .build();

@@ -8,7 +8,7 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MessageLayout;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class CardMessage {
     /// Renders the card of a plan that nobody is asked to approve.
     static Message preview(Card card) {
         var opening = Line.of("Preview, nobody is asked to approve it: "
-                + Escaped.cut(card.request().plan().title(), 150) + ".");
+                + TextEscaper.truncate(card.request().plan().title(), 150) + ".");
         return message(card, List.of(opening), view(card).asPreview(), List.of(), Optional.empty());
     }
 

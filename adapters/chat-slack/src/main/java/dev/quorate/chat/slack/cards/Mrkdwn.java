@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.cards;
 
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 
 /// Text for the `text` of a message, which Slack reads as mrkdwn.
 final class Mrkdwn {
@@ -8,7 +8,7 @@ final class Mrkdwn {
 
     /// Escapes the text, so that nothing in it is a mention, a link or markup.
     static String escaped(String text) {
-        return Escaped.defused(Escaped.forChat(text))
+        return TextEscaper.breakLinks(TextEscaper.escapeForChat(text))
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

@@ -13,7 +13,7 @@ import dev.quorate.core.command.CompletionItem;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.TextEscaper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public final class Views {
             String reason) {
         var text = PlainTextInputElement.builder().actionId("reason").maxLength(LONGEST_REASON);
         if (!reason.isBlank()) {
-            text.initialValue(Escaped.cut(Escaped.forChat(reason), LONGEST_REASON));
+            text.initialValue(TextEscaper.truncate(TextEscaper.escapeForChat(reason), LONGEST_REASON));
         }
         return View.builder()
                 .type("modal")
@@ -79,7 +79,8 @@ public final class Views {
                 .limit(MOST_OPTIONS)
                 .map(one -> OptionObject.builder()
                         .value(one.value())
-                        .text(BlockWriter.words(Escaped.cut(Escaped.label(one.label()), LONGEST_OPTION)))
+                        .text(BlockWriter.words(
+                                TextEscaper.truncate(TextEscaper.escapeLabel(one.label()), LONGEST_OPTION)))
                         .build())
                 .toList();
         var menu = StaticSelectElement.builder().actionId(id).options(options);

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.slack.api.model.view.View;
 import dev.quorate.core.layout.FullPlanLayout;
 import dev.quorate.core.layout.Scenes;
-import dev.quorate.core.notice.CardText;
+import dev.quorate.core.notice.PlanPlainText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +37,9 @@ final class ModalsTest {
         assertThat(CardMessage.showsAll(card)).isFalse();
         assertThat(FullPlan.fitsModal(card)).isTrue();
         var shown = CardMessageTest.read(new Message("", view.getBlocks()));
-        CardText.full(card).lines().forEach(line -> assertThat(shown).contains(line));
+        PlanPlainText.listCommands(card)
+                .lines()
+                .forEach(line -> assertThat(shown).contains(line));
         assertThat(inputs(view)).isEmpty();
     }
 

@@ -6,23 +6,25 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Says what an aborted recovery has done with the member that it started alone.
-final class LoneMemberText {
-    private LoneMemberText() {}
+final class AbortedRecoveryText {
+    private AbortedRecoveryText() {}
 
     /// Whether the run has started a member alone, or has tried to.
-    static boolean wasStarted(Progress progress) {
+    static boolean wasStartedAlone(Progress progress) {
         return IntStream.rangeClosed(1, progress.begun())
-                .anyMatch(number -> loneStart(progress, number).isPresent());
+                .anyMatch(number -> asLoneStart(progress, number).isPresent());
     }
 
     /// Returns sentences with a leading space each, or an empty string unless the rollback has ended at the lone
     /// start.
     static String of(Progress progress) {
         var number = progress.mark().step();
-        if (number < 1 || !progress.stays(number) || loneStart(progress, number).isEmpty()) {
+        if (number < 1
+                || !progress.stays(number)
+                || asLoneStart(progress, number).isEmpty()) {
             return "";
         }
-        var start = loneStart(progress, number).orElseThrow();
+        var start = asLoneStart(progress, number).orElseThrow();
         return progress.left().contains(number + 1)
                 ? " " + start.host()
                         + " keeps its data, but force-new-cluster may still be set there. Add no member until it is"
@@ -31,7 +33,7 @@ final class LoneMemberText {
                 : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }
 
-    private static Optional<Action.StartAlone> loneStart(Progress progress, int number) {
+    private static Optional<Action.StartAlone> asLoneStart(Progress progress, int number) {
         return progress.plan().step(number).action().as(Action.StartAlone.class);
     }
 }

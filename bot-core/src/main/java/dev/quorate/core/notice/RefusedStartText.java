@@ -5,12 +5,12 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.StartVerdict;
 
 /// Says why a run did not start etcd on a host, and what to do next.
-public final class StartText {
-    private StartText() {}
+public final class RefusedStartText {
+    private RefusedStartText() {}
 
     /// For a run that halts at the start. It holds the cluster, so another plan needs `abort` first. The text has no
     /// final period.
-    public static String halted(Address host, StartVerdict verdict) {
+    public static String describeHalt(Address host, StartVerdict verdict) {
         var text = "I did not start etcd on " + host + ". "
                 + switch (verdict) {
                     case StartVerdict.Safe _ -> "Say `retry`.";
@@ -30,12 +30,12 @@ public final class StartText {
     }
 
     /// The result of an undo that has left etcd stopped, as a clause.
-    public static String skipped(Address host) {
+    public static String describeSkippedStart(Address host) {
         return "etcd stays stopped on " + host + ", because I cannot start it safely";
     }
 
     /// For the end of an aborted run, in whole sentences with a leading space.
-    public static String afterAbort(Address host, StartVerdict verdict) {
+    public static String describeAfterAbort(Address host, StartVerdict verdict) {
         var start = "ask " + BotCommand.start(host) + ".";
         return switch (verdict) {
             case StartVerdict.Safe _ -> " To start etcd on " + host + ", " + start;

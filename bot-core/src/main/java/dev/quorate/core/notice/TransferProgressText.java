@@ -9,13 +9,13 @@ import java.util.Locale;
 /// - `total`: the approximate final size; 0 if unknown
 /// - `bytesASecond`: the recent rate
 /// - `still`: how long no data has arrived
-public record TransferText(long bytes, long total, long bytesASecond, Duration still) {
+public record TransferProgressText(long bytes, long total, long bytesASecond, Duration still) {
     private static final long MIB = 1L << 20;
     /// A stall shorter than this many seconds is not reported.
     private static final int PAUSE = 5;
 
     /// `412 MiB of 1.3 GiB have arrived, 7.1 MiB/s, 2 minutes left`.
-    public String words() {
+    public String describe() {
         if (total > 0 && bytes >= total) {
             return "all " + Amounts.bytes(bytes) + " have arrived and are being read";
         }
@@ -23,10 +23,10 @@ public record TransferText(long bytes, long total, long bytesASecond, Duration s
         if (still.toSeconds() >= PAUSE || bytesASecond <= 0) {
             return arrived + ", nothing for " + still.toSeconds() + " s";
         }
-        return arrived + String.format(Locale.ROOT, ", %.1f MiB/s", bytesASecond / (double) MIB) + left();
+        return arrived + String.format(Locale.ROOT, ", %.1f MiB/s", bytesASecond / (double) MIB) + describeTimeLeft();
     }
 
-    private String left() {
+    private String describeTimeLeft() {
         if (total <= 0) {
             return "";
         }

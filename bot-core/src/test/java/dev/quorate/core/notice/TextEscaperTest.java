@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Text from people and hosts cannot move the cursor, hide text or reverse the reading direction.
-class EscapedTest {
+class TextEscaperTest {
     static Stream<Arguments> texts() {
         return Stream.of(
                 Arguments.of("a plain line", "disk of node2: 98 % full", "disk of node2: 98 % full"),
@@ -37,19 +37,19 @@ class EscapedTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("texts")
     void what_is_harmful_becomes_visible(String what, String text, String shown) {
-        assertThat(Escaped.line(text)).as(what).isEqualTo(shown);
+        assertThat(TextEscaper.escapeLine(text)).as(what).isEqualTo(shown);
     }
 
     @Test
     void a_tab_becomes_a_blank() {
-        assertThat(Escaped.line("a\tb")).isEqualTo("a b");
+        assertThat(TextEscaper.escapeLine("a\tb")).isEqualTo("a b");
     }
 
     @Test
     void a_line_of_five_thousand_characters_is_cut_and_says_so() {
-        assertThat(Escaped.line("x".repeat(5_000))).isEqualTo("x".repeat(4_096) + " [904 more characters]");
-        assertThat(Escaped.line("x".repeat(4_096))).isEqualTo("x".repeat(4_096));
-        assertThat(Escaped.line("\ud83d\udd25".repeat(5_000)))
+        assertThat(TextEscaper.escapeLine("x".repeat(5_000))).isEqualTo("x".repeat(4_096) + " [904 more characters]");
+        assertThat(TextEscaper.escapeLine("x".repeat(4_096))).isEqualTo("x".repeat(4_096));
+        assertThat(TextEscaper.escapeLine("\ud83d\udd25".repeat(5_000)))
                 .as("counted in characters and cut between them")
                 .isEqualTo("\ud83d\udd25".repeat(4_096) + " [904 more characters]");
     }
@@ -62,7 +62,7 @@ class EscapedTest {
             for (var i = random.nextInt(40); i > 0; i--) {
                 text.append((char) random.nextInt(random.nextBoolean() ? 0x100 : 0x10000));
             }
-            var line = Escaped.line(text.toString());
+            var line = TextEscaper.escapeLine(text.toString());
             assertThat(line.chars()).noneMatch(c -> Character.isISOControl(c) || c == '\u2028' || c == '\u202e');
             assertThat(new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8))
                     .isEqualTo(line);

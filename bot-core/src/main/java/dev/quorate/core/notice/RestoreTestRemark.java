@@ -10,18 +10,18 @@ import java.time.Duration;
 import java.util.List;
 
 /// Tells whoever approves a destructive plan whether there is a snapshot that is known to restore.
-public record ProvenRestore(ClusterState seen) {
+public record RestoreTestRemark(ClusterState seen) {
 
-    public Plan on(Plan plan) {
+    public Plan addTo(Plan plan) {
         return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0
                 ? plan
-                : plan.noting(List.of(Remark.of(Remark.Kind.PROVEN, when() + ".")));
+                : plan.noting(List.of(Remark.of(Remark.Kind.PROVEN, describeLastTest() + ".")));
     }
 
-    private String when() {
+    private String describeLastTest() {
         return seen.catalog()
                 .lastRestored()
-                .map(this::when)
+                .map(this::describeLastTest)
                 .orElseGet(() -> seen.catalog()
                         .undamaged()
                         .filter(one -> one.is(Proof.Kind.READ))
@@ -31,13 +31,13 @@ public record ProvenRestore(ClusterState seen) {
     }
 
     /// Also gives the snapshot's age, so that a recent restore test of an old one does not suggest recent data.
-    private String when(Snapshot restored) {
-        var drilled = restored.proof().orElseThrow().at();
+    private String describeLastTest(Snapshot restored) {
+        var testedAt = restored.proof().orElseThrow().at();
         if (restored.isOfAnotherTool()) {
-            return Snapshot.since(drilled, seen.at()) + " ago, of another tool's file, whose age I do not know";
+            return Snapshot.since(testedAt, seen.at()) + " ago, of another tool's file, whose age I do not know";
         }
-        return Snapshot.since(drilled, seen.at()) + " ago"
-                + (Duration.between(restored.at(), drilled).toHours() < 1
+        return Snapshot.since(testedAt, seen.at()) + " ago"
+                + (Duration.between(restored.at(), testedAt).toHours() < 1
                         ? ""
                         : ", of a snapshot that is " + restored.describeAge(seen.at()));
     }

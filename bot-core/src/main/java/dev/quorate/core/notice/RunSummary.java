@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The key facts of a run, for the end of its thread and the top of its exported record.
-public record PostMortem(Progress run) {
+public record RunSummary(Progress run) {
     /// Up to 0.2.0 a summary was one line, in which the step times stood before what was left to do.
     private static final Pattern END_OF_RESULT = Pattern.compile("\n| Approval to here: [^)]*\\)\\.");
 
@@ -27,10 +27,10 @@ public record PostMortem(Progress run) {
                 run.request().asker()
                         + run.plan().ask().reason().map(" because "::concat).orElse(""));
         facts.put("Approved by", approvers());
-        facts.put("Before", before());
-        facts.put("Result", result());
-        facts.put("Took", took());
-        facts.put("Left to do", left());
+        facts.put("Before", describeStartState());
+        facts.put("Result", describeResult());
+        facts.put("Took", describeDuration());
+        facts.put("Left to do", describeRemainingWork());
         return facts;
     }
 
@@ -39,7 +39,7 @@ public record PostMortem(Progress run) {
         return names.isEmpty() ? "nobody" : names;
     }
 
-    private String before() {
+    private String describeStartState() {
         var start = run.plan().start();
         var down = start.seats().stream()
                 .filter(seat -> !seat.healthy())
@@ -48,14 +48,14 @@ public record PostMortem(Progress run) {
         return (down.isEmpty() ? "" : down + " down; ") + start.quorum().words();
     }
 
-    private String result() {
-        var result = run.state() == RunState.DONE && !PausesText.appliesTo(run.plan())
+    private String describeResult() {
+        var result = run.state() == RunState.DONE && !DefragmentResultText.appliesTo(run.plan())
                 ? run.quorum().words() + "."
-                : parts().getFirst();
-        return (result.isEmpty() ? run.word() : result) + snapshots();
+                : splitLastStatus().getFirst();
+        return (result.isEmpty() ? run.word() : result) + describeSnapshots();
     }
 
-    private String snapshots() {
+    private String describeSnapshots() {
         return run.plan().steps().stream()
                 .limit(run.verified())
                 .flatMap(step -> step.action().as(Action.SaveSnapshot.class).stream())
@@ -64,23 +64,23 @@ public record PostMortem(Progress run) {
     }
 
     /// The last status on record, split into what happened and what is left to do, if they say that.
-    private List<String> parts() {
+    private List<String> splitLastStatus() {
         return run.state().over() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.lastInOneLine());
     }
 
-    public String took() {
+    public String describeDuration() {
         return run.permitted().equals(Instant.EPOCH)
                 ? "it never ran"
                 : Amounts.duration(Duration.between(run.permitted(), run.updated()));
     }
 
-    public String left() {
-        return next().orElse("nothing");
+    public String describeRemainingWork() {
+        return findRemainingWork().orElse("nothing");
     }
 
     /// Returns whole sentences, or empty if nothing is left to do.
-    Optional<String> next() {
-        var parts = parts();
+    Optional<String> findRemainingWork() {
+        var parts = splitLastStatus();
         if (parts.size() == 2 && !parts.getLast().isBlank()) {
             return Optional.of(parts.getLast().strip());
         }

@@ -8,36 +8,37 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The text of the answer to `check upgrade`: either ready, or an ordered list of things to do.
-public final class UpgradeText {
-    private UpgradeText() {}
+public final class UpgradeCheckText {
+    private UpgradeCheckText() {}
 
     public static String of(ClusterState seen, Release to, Answer answer) {
         var lines = new ArrayList<String>();
         switch (answer) {
             case Answer.No(var refusal) -> lines.add(refusal.text());
             case Answer.Reached(var versions) ->
-                lines.add(seen.name() + " runs " + versions + " already" + observed(seen));
+                lines.add(seen.name() + " runs " + versions + " already" + observedSuffix(seen));
             case Answer.Ready(var found, var next, var unseen) -> {
-                lines.add(seen.name() + " is ready for etcd " + to + ": " + found + observed(seen));
+                lines.add(seen.name() + " is ready for etcd " + to + ": " + found + observedSuffix(seen));
                 next.forEach(sentence -> lines.add("  " + sentence));
-                lines.addAll(notes(unseen));
+                lines.addAll(formatNotes(unseen));
             }
             case Answer.NotYet(var steps, var unseen) -> {
-                lines.add(seen.name() + " is not ready for etcd " + to + observed(seen) + ". To do, in this order:");
+                lines.add(seen.name() + " is not ready for etcd " + to + observedSuffix(seen)
+                        + ". To do, in this order:");
                 for (var number = 1; number <= steps.size(); number++) {
                     lines.add(" " + number + " " + steps.get(number - 1));
                 }
-                lines.addAll(notes(unseen));
+                lines.addAll(formatNotes(unseen));
             }
         }
         return String.join("\n", lines);
     }
 
-    private static List<String> notes(List<String> unseen) {
+    private static List<String> formatNotes(List<String> unseen) {
         return unseen.stream().map(sentence -> "! " + sentence).toList();
     }
 
-    private static String observed(ClusterState seen) {
+    private static String observedSuffix(ClusterState seen) {
         return ", observed " + Utc.clock(seen.at());
     }
 }

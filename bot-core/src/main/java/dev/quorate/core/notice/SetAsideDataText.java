@@ -18,33 +18,33 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Describes where a run has set data aside, and how recent that data is.
-public final class SetAsideText {
+public final class SetAsideDataText {
     private static final String EXTENT = "it goes up to ";
 
-    private SetAsideText() {}
+    private SetAsideDataText() {}
 
     /// The note for the record, from an observation of the stopped member right before its data is renamed.
-    public static Optional<String> note(ClusterState seen, Address host) {
+    public static Optional<String> describeExtent(ClusterState seen, Address host) {
         return seen.data(host).flatMap(DataExtent::of).map(extent -> EXTENT + extent.words());
     }
 
-    private static boolean putsBack(Undo undo) {
+    private static boolean restoresData(Undo undo) {
         return undo instanceof Undo.By by
                 && by.actions().stream()
                         .anyMatch(action -> action.as(Action.PutBack.class).isPresent());
     }
 
     /// Returns a sentence with a leading space for each copy of an undone lone start that has writes of its own.
-    public static String stranded(ClusterState seen) {
-        return notes(new KeptCopies(seen).stranded().stream());
+    public static String describeStrandedWrites(ClusterState seen) {
+        return formatNotes(new KeptCopies(seen).stranded().stream());
     }
 
-    /// Like `stranded`, as the plan's card said it.
-    static String stranded(Plan plan) {
-        return notes(plan.typedRemarks().words(Remark.Kind.STRANDED_WRITES));
+    /// Like `describeStrandedWrites`, as the plan's card said it.
+    static String describeStrandedWrites(Plan plan) {
+        return formatNotes(plan.typedRemarks().words(Remark.Kind.STRANDED_WRITES));
     }
 
-    private static String notes(Stream<String> clauses) {
+    private static String formatNotes(Stream<String> clauses) {
         return clauses.map(clause -> " Note: " + clause + ".").collect(Collectors.joining());
     }
 
@@ -61,7 +61,7 @@ public final class SetAsideText {
                 if (!verified.mark().isBack() && !verified.already()) {
                     proven.add(number);
                 } else if (verified.mark().isBack()
-                        && putsBack(plan.step(number).undo())) {
+                        && restoresData(plan.step(number).undo())) {
                     proven.remove(number);
                 }
             }

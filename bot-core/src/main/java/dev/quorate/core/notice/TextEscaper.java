@@ -5,24 +5,24 @@ import java.util.List;
 
 /// Escapes text from people and hosts, so that it cannot move a cursor, hide text or reverse the reading direction.
 /// Control, bidirectional and invisible characters become visible escapes; a tab becomes a space.
-public final class Escaped {
+public final class TextEscaper {
     private static final int LONGEST = 4096;
 
-    private Escaped() {}
+    private TextEscaper() {}
 
     /// Escapes one line. Cuts it after 4096 characters and marks the cut.
-    public static String line(String text) {
-        if (text.length() <= LONGEST && isPlain(text)) {
+    public static String escapeLine(String text) {
+        if (text.length() <= LONGEST && isPrintableAscii(text)) {
             return text;
         }
         var clean = new StringBuilder();
-        text.codePoints().limit(LONGEST).forEach(c -> append(clean, c));
+        text.codePoints().limit(LONGEST).forEach(c -> appendEscaped(clean, c));
         var more = text.codePointCount(0, text.length()) - LONGEST;
         return more > 0 ? clean + " [" + more + " more characters]" : clean.toString();
     }
 
     /// Checks whether the text is all printable ASCII and needs no escaping, like nearly every log line.
-    public static boolean isPlain(String text) {
+    public static boolean isPrintableAscii(String text) {
         for (var at = 0; at < text.length(); at++) {
             var c = text.charAt(at);
             if (c < ' ' || c > '~') {
@@ -32,7 +32,7 @@ public final class Escaped {
         return true;
     }
 
-    private static void append(StringBuilder clean, int c) {
+    private static void appendEscaped(StringBuilder clean, int c) {
         if (c == '\t') {
             clean.append(' ');
         } else if (isHidden(c)) {
@@ -57,37 +57,37 @@ public final class Escaped {
     }
 
     /// Splits the text at its line breaks and escapes each line.
-    public static List<String> lines(String text) {
-        return Arrays.stream(text.split("\n", -1)).map(Escaped::line).toList();
+    public static List<String> escapeLines(String text) {
+        return Arrays.stream(text.split("\n", -1)).map(TextEscaper::escapeLine).toList();
     }
 
-    public static String text(String text) {
-        return String.join("\n", lines(text));
+    public static String escapeText(String text) {
+        return String.join("\n", escapeLines(text));
     }
 
     /// Escapes one line for a chat. Removes whole terminal sequences, and makes visible every other character that
     /// hides text, moves the cursor or changes the direction.
-    public static String forChat(String text) {
-        if (isPlain(text)) {
+    public static String escapeForChat(String text) {
+        if (isPrintableAscii(text)) {
             return text;
         }
         var clean = new StringBuilder(text.length());
         for (var at = 0; at < text.length(); ) {
-            var after = Ansi.end(text, at);
+            var after = AnsiSequences.skipSequence(text, at);
             if (after > at) {
                 at = after;
                 continue;
             }
             var c = text.codePointAt(at);
-            show(clean, c);
+            appendVisible(clean, c);
             at += Character.charCount(c);
         }
         return clean.toString();
     }
 
     /// Escapes a title or label for a chat. These have no markup of their own.
-    public static String label(String text) {
-        return defused(forChat(text))
+    public static String escapeLabel(String text) {
+        return breakLinks(escapeForChat(text))
                 .replace('<', '‹')
                 .replace('>', '›')
                 .replace('&', '＆')
@@ -95,7 +95,7 @@ public final class Escaped {
     }
 
     /// Cuts the text to `most` characters, between code points, and marks the cut.
-    public static String cut(String text, int most) {
+    public static String truncate(String text, int most) {
         if (text.length() <= most) {
             return text;
         }
@@ -108,7 +108,7 @@ public final class Escaped {
     }
 
     /// Breaks up bare addresses and names, which chats would turn into links. They stay readable.
-    public static String defused(String text) {
+    public static String breakLinks(String text) {
         var safe = new StringBuilder(text.length());
         for (var at = 0; at < text.length(); at++) {
             var c = text.charAt(at);
@@ -125,7 +125,7 @@ public final class Escaped {
         return safe.toString();
     }
 
-    private static void show(StringBuilder clean, int c) {
+    private static void appendVisible(StringBuilder clean, int c) {
         if (c == '\t' || Character.getType(c) == Character.SPACE_SEPARATOR) {
             clean.append(' ');
         } else if (c < 0x20) {

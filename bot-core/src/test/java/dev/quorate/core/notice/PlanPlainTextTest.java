@@ -9,7 +9,7 @@ import dev.quorate.core.run.SampleRuns;
 import org.junit.jupiter.api.Test;
 
 /// The plan as its file and the record show it.
-class CardTextTest {
+class PlanPlainTextTest {
     private static String anonymous(String text) {
         var plan = Plans.replace();
         return text.replace(Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8), "STATE---");
@@ -17,7 +17,7 @@ class CardTextTest {
 
     @Test
     void the_plan_in_full_has_the_quorum_and_the_undo_of_every_step() {
-        assertThat(anonymous(CardText.of(Plans.replace()))).isEqualTo("""
+        assertThat(anonymous(PlanPlainText.of(Plans.replace()))).isEqualTo("""
             replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC
             risk: destructive - 3 voters, 2 healthy, quorum 2, can lose 0 -> at worst 3 voters, 2 healthy, quorum 2, can lose 0 -> after 2 voters, 2 healthy, quorum 2, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
@@ -36,7 +36,7 @@ class CardTextTest {
     @Test
     void the_full_plan_shows_every_command_and_every_byte_of_every_file() {
         var card = Card.of(SampleRuns.progress(""), Scene.client(1));
-        assertThat(CardText.full(card))
+        assertThat(PlanPlainText.listCommands(card))
                 .contains("""
                      3 Remove member a1b2c3d4e5f60002
                          before: nothing else has changed

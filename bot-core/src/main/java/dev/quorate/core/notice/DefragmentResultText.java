@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// What the defragmentations of a run have freed, and how long they took compared with the card's estimate.
-final class PausesText {
-    private PausesText() {}
+final class DefragmentResultText {
+    private DefragmentResultText() {}
 
     static boolean appliesTo(Plan plan) {
         return plan.actions(Action.Defragment.class).findAny().isPresent();
@@ -32,7 +32,9 @@ final class PausesText {
                     && !proven.mark().isBack()) {
                 var one = plan.step(proven.mark().step()).action().as(Action.Defragment.class);
                 if (one.isPresent()) {
-                    text.append(' ').append(proven.proof()).append(pause(one.get(), begun, confirmed, entry.at()));
+                    text.append(' ')
+                            .append(proven.proof())
+                            .append(describePause(one.get(), begun, confirmed, entry.at()));
                 }
                 begun = Optional.empty();
                 confirmed = Optional.empty();
@@ -42,7 +44,7 @@ final class PausesText {
     }
 
     /// Without etcd's answer, only the observation that found the member back tells when the pause was over.
-    private static String pause(
+    private static String describePause(
             Action.Defragment one, Optional<Instant> begun, Optional<Instant> confirmed, Instant proven) {
         return begun.map(from -> " and paused " + (confirmed.isPresent() ? "" : "at most ")
                         + Amounts.seconds(

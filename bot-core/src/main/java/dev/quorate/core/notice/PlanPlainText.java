@@ -10,20 +10,20 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /// A plan in full as plain text, for its file, the record and the golden files. Its card is `layout.CardView`.
-public final class CardText {
+public final class PlanPlainText {
 
-    private CardText() {}
+    private PlanPlainText() {}
 
     /// Returns every step with its quorum and its undo, and every remark.
     public static String of(Plan plan) {
         var lines = new StringJoiner("\n");
         lines.add(plan.title() + " - observed " + Utc.clock(plan.observedAt()));
-        body(plan, lines);
+        addBody(plan, lines);
         return lines.toString();
     }
 
     /// Every command and every file, step by step.
-    public static String full(Card card) {
+    public static String listCommands(Card card) {
         var plan = card.plan();
         var lines = new StringJoiner("\n");
         for (var number = 1; number <= plan.steps().size(); number++) {
@@ -39,7 +39,7 @@ public final class CardText {
         return lines.toString();
     }
 
-    private static void body(Plan plan, StringJoiner lines) {
+    private static void addBody(Plan plan, StringJoiner lines) {
         var forecast = plan.forecast();
         lines.add("risk: " + plan.risk().word() + " - " + forecast.first().words() + " -> at worst "
                 + forecast.worst().during().words() + " -> after "
@@ -47,13 +47,13 @@ public final class CardText {
         lines.add("cluster " + plan.ask().cluster() + " (" + plan.clusterId() + "), etcd " + plan.versions()
                 + ", state " + Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8));
         for (var number = 1; number <= plan.steps().size(); number++) {
-            lines.add(step(number, plan.step(number), forecast.row(number)));
+            lines.add(formatStep(number, plan.step(number), forecast.row(number)));
         }
         forecast.window().ifPresent(window -> lines.add("! " + window));
         plan.remarks().forEach(remark -> lines.add("! " + remark));
     }
 
-    private static String step(int number, Step step, Forecast.Row row) {
+    private static String formatStep(int number, Step step, Forecast.Row row) {
         var quorum = row.before().equals(row.after()) && row.during().equals(row.before())
                 ? row.before().toString()
                 : row.before() + " -> "

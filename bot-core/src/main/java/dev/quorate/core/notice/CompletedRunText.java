@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The final message of a completed run: the result in one line, and what is left to do in a second one.
-public final class Summary {
-    private Summary() {}
+public final class CompletedRunText {
+    private CompletedRunText() {}
 
-    public static String done(Progress progress, List<Entry> entries, Instant now) {
+    public static String describe(Progress progress, List<Entry> entries, Instant now) {
         var plan = progress.plan();
         var verified = entries.stream()
                 .map(Entry::event)
@@ -34,24 +34,24 @@ public final class Summary {
         var quorum = verified.isEmpty() || verified.getLast().seen().isSplit()
                 ? ""
                 : " Now " + verified.getLast().quorum().words() + ".";
-        return Sentences.lines(
+        return Sentences.joinLines(
                 plan.title() + ", in "
                         + Amounts.duration(Duration.between(progress.permitted(), now)) + "."
-                        + PausesText.of(plan, entries) + quorum,
-                SetAsideText.of(plan, entries)
-                        + SetAsideText.stranded(plan)
-                        + certificates(plan, verified)
-                        + full(verified)
-                        + afterwards(plan)
-                        + endpoints(plan)
-                        + upgrade(plan)
+                        + DefragmentResultText.of(plan, entries) + quorum,
+                SetAsideDataText.of(plan, entries)
+                        + SetAsideDataText.describeStrandedWrites(plan)
+                        + describeCertificates(plan, verified)
+                        + warnOfFullDatabase(verified)
+                        + listFollowUps(plan)
+                        + adviseEndpointUpdate(plan)
+                        + warnBeforeUpgrade(plan)
                         + (plan.onlyClears()
                                 ? " For the plan that you asked for, say `ask again "
                                         + progress.digest().brief() + "`."
                                 : ""));
     }
 
-    private static String afterwards(Plan plan) {
+    private static String listFollowUps(Plan plan) {
         return plan.typedRemarks()
                 .words(Remark.Kind.AFTERWARDS)
                 .map(words -> " " + words)
@@ -59,7 +59,7 @@ public final class Summary {
     }
 
     /// Only the run knows when the certificates end that a program has made.
-    private static String certificates(Plan plan, List<RunEvent.Verified> verified) {
+    private static String describeCertificates(Plan plan, List<RunEvent.Verified> verified) {
         return verified.stream()
                 .filter(one -> plan.step(one.mark().step()).after() instanceof CertificateCheck.NewInPlace)
                 .map(one -> " " + Character.toUpperCase(one.proof().charAt(0))
@@ -67,14 +67,14 @@ public final class Summary {
                 .collect(Collectors.joining());
     }
 
-    private static String full(List<RunEvent.Verified> verified) {
+    private static String warnOfFullDatabase(List<RunEvent.Verified> verified) {
         return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE)
                 ? " The database is full (alarm NOSPACE), so etcd refuses writes. Ask " + BotCommand.FREE_SPACE + "."
                 : "";
     }
 
     /// Repeats the card's warning about what this run leaves behind for the next upgrade.
-    private static String upgrade(Plan plan) {
+    private static String warnBeforeUpgrade(Plan plan) {
         return plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote)
                 ? Version.parse(plan.versions())
                         .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
@@ -85,15 +85,15 @@ public final class Summary {
     }
 
     /// Asks for an update of `endpoints`: they decide who counts when no member answers, and only a person edits them.
-    private static String endpoints(Plan plan) {
-        var end = new TreeSet<>(hosts(plan.membersAfter(plan.steps().size())));
+    private static String adviseEndpointUpdate(Plan plan) {
+        var end = new TreeSet<>(hostsOf(plan.membersAfter(plan.steps().size())));
         plan.leftToJoin().forEach(host -> end.add(host.value()));
-        return end.equals(hosts(plan.start()))
+        return end.equals(hostsOf(plan.start()))
                 ? ""
                 : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", end) + ".";
     }
 
-    private static Set<String> hosts(Arithmetic members) {
+    private static Set<String> hostsOf(Arithmetic members) {
         return members.seats().stream()
                 .map(seat -> seat.peerUrl().host())
                 .collect(Collectors.toCollection(TreeSet::new));

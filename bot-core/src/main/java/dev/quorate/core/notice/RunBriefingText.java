@@ -14,26 +14,26 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Summarizes a run for a latecomer: what was observed, what is done and pending, and the next commands.
-public final class BriefText {
-    private BriefText() {}
+public final class RunBriefingText {
+    private RunBriefingText() {}
 
     public static String of(Progress run, List<Entry> entries) {
         var plan = run.plan();
         var lines = new ArrayList<String>();
         lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.word() + " - run " + run.run());
         lines.add("asked by " + run.request().asker()
-                + plan.ask().reason().map(why -> " because " + why).orElse("") + decided(run));
+                + plan.ask().reason().map(why -> " because " + why).orElse("") + describeVotes(run));
         plan.denials().forEach(denial -> lines.add("denied before: " + denial));
-        lines.add("seen: " + seen(run, entries));
-        steps(run, lines);
+        lines.add("seen: " + describeLastQuorum(run, entries));
+        addStepLines(run, lines);
         if (!run.last().isEmpty()) {
             lines.add("last: " + run.lastInOneLine());
         }
-        lines.add("next: " + next(run));
+        lines.add("next: " + describeNextCommand(run));
         return String.join("\n", lines);
     }
 
-    private static String decided(Progress run) {
+    private static String describeVotes(Progress run) {
         var by = run.votes().stream()
                 .map(vote -> switch (vote) {
                     case Vote.Yes yes -> "approved by " + yes.person();
@@ -44,19 +44,19 @@ public final class BriefText {
     }
 
     /// Returns the quorum of the latest verification, or else the one that the plan was made from.
-    private static String seen(Progress run, List<Entry> entries) {
-        var quorum = verified(entries)
+    private static String describeLastQuorum(Progress run, List<Entry> entries) {
+        var quorum = lastVerification(entries)
                 .map(RunEvent.Verified::quorum)
                 .orElseGet(run.plan().forecast()::first);
-        return quorum.words() + ", " + Utc.clock(seenAt(run, entries));
+        return quorum.words() + ", " + Utc.clock(lastObservedAt(run, entries));
     }
 
     /// Returns when that quorum was seen.
-    public static Instant seenAt(Progress run, List<Entry> entries) {
-        return verified(entries).map(proof -> proof.evidence().at()).orElseGet(run.plan()::observedAt);
+    public static Instant lastObservedAt(Progress run, List<Entry> entries) {
+        return lastVerification(entries).map(proof -> proof.evidence().at()).orElseGet(run.plan()::observedAt);
     }
 
-    private static Optional<RunEvent.Verified> verified(List<Entry> entries) {
+    private static Optional<RunEvent.Verified> lastVerification(List<Entry> entries) {
         return entries.reversed().stream()
                 .map(Entry::event)
                 .filter(RunEvent.Verified.class::isInstance)
@@ -64,18 +64,18 @@ public final class BriefText {
                 .findFirst();
     }
 
-    private static void steps(Progress run, List<String> lines) {
+    private static void addStepLines(Progress run, List<String> lines) {
         for (var number = 1; number <= run.steps(); number++) {
             lines.add(String.format(
                     Locale.ROOT,
                     "%-8s%2d %s",
-                    word(run, number),
+                    stepStatus(run, number),
                     number,
                     run.plan().step(number).title()));
         }
     }
 
-    private static String word(Progress run, int number) {
+    private static String stepStatus(Progress run, int number) {
         if (run.state().underWay() && run.mark().step() == number) {
             return run.mark().isBack() ? "undoing" : "now";
         }
@@ -85,7 +85,7 @@ public final class BriefText {
         return run.mark().isBack() && number > run.mark().step() && !run.left().contains(number) ? "undone" : "done";
     }
 
-    private static String next(Progress run) {
+    private static String describeNextCommand(Progress run) {
         var plan = run.digest().brief();
         return switch (run.state()) {
             case WAITING ->

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
 /// The card shows the steps in between; the record and `--json` have all of them.
-public final class ThreadLines {
-    private ThreadLines() {}
+public final class ThreadNoticeFilter {
+    private ThreadNoticeFilter() {}
 
     /// `told` is every notice of the event.
-    public static List<Notice> of(RunEvent event, Progress before, Progress now, String chat, List<Notice> told) {
+    public static List<Notice> select(RunEvent event, Progress before, Progress now, String chat, List<Notice> told) {
         var lines = told.stream()
                 .filter(notice -> !(notice instanceof Notice.CardShown))
                 .toList();
@@ -38,9 +38,10 @@ public final class ThreadLines {
                         ? lines
                         : List.<Notice>of();
             case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
-            case RunEvent.Permitted _ -> changed(now, "running: approved by " + new PostMortem(now).approvers() + ".");
-            case RunEvent.Verified(var mark, _, _, _, _, _) -> verified(mark, before, now);
-            case RunEvent.Closed _ -> changed(now, summary(now));
+            case RunEvent.Permitted _ ->
+                runNotice(now, "running: approved by " + new RunSummary(now).approvers() + ".");
+            case RunEvent.Verified(var mark, _, _, _, _, _) -> verifiedNotices(mark, before, now);
+            case RunEvent.Closed _ -> runNotice(now, summarizeRun(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
                     RunEvent.Rebooted _,
@@ -63,11 +64,11 @@ public final class ThreadLines {
 
     /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
     /// because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
-    public static List<Notice> abridged(
-            RunEvent event, Progress before, Progress now, Checkpoint sealed, List<Notice> told) {
-        var thread = of(event, before, now, "", told);
+    public static List<Notice> abridge(
+            RunEvent event, Progress before, Progress now, Checkpoint checkpoint, List<Notice> told) {
+        var thread = select(event, before, now, "", told);
         Function<Notice, String> brief = line ->
-                event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), sealed) : line.text();
+                event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), checkpoint) : line.text();
         return told.stream()
                 .map(notice -> thread.contains(notice) || notice instanceof Notice.VoteCast
                         ? notice
@@ -81,10 +82,10 @@ public final class ThreadLines {
                 .toList();
     }
 
-    private static List<Notice> verified(Mark mark, Progress before, Progress now) {
+    private static List<Notice> verifiedNotices(Mark mark, Progress before, Progress now) {
         var step = now.plan().step(mark.step());
         var forGood = step.pointOfNoReturn() && !mark.isBack();
-        return forGood || !words(before.quorum()).equals(words(now.quorum()))
+        return forGood || !describeQuorum(before.quorum()).equals(describeQuorum(now.quorum()))
                 ? List.of(new Notice.StepChanged(
                         now.run(),
                         now.digest().brief(),
@@ -92,12 +93,13 @@ public final class ThreadLines {
                         Notice.StepState.VERIFIED,
                         mark + " of " + now.steps() + ": "
                                 + (mark.isBack() ? step.undo().words() : step.title())
-                                + (forGood ? " (cannot be undone)" : "") + ". Now " + words(now.quorum()) + "."))
+                                + (forGood ? " (cannot be undone)" : "") + ". Now " + describeQuorum(now.quorum())
+                                + "."))
                 : List.of();
     }
 
     /// Describes the quorum, and warns explicitly if one more failure would lose the cluster.
-    public static String words(Quorum quorum) {
+    public static String describeQuorum(Quorum quorum) {
         if (!quorum.holds()) {
             return "no quorum";
         }
@@ -107,7 +109,7 @@ public final class ThreadLines {
                         : "can lose " + quorum.failureTolerance());
     }
 
-    private static String summary(Progress now) {
+    private static String summarizeRun(Progress now) {
         if (now.state() == RunState.EXPIRED
                 && !now.updated().isBefore(now.request().posted())) {
             return "expired: it was not approved in time, and nothing was changed.";
@@ -115,17 +117,17 @@ public final class ThreadLines {
         if (now.state() != RunState.DONE && now.state() != RunState.FAILED) {
             return now.word() + ": " + now.last();
         }
-        var end = new PostMortem(now);
+        var end = new RunSummary(now);
         var facts = end.facts();
-        return Sentences.lines(
-                now.word() + ": " + now.plan().title() + ", in " + end.took() + ". Approved by " + end.approvers()
-                        + ". Asked by " + Sentences.ended(facts.getOrDefault("Asked by", "")),
+        return Sentences.joinLines(
+                now.word() + ": " + now.plan().title() + ", in " + end.describeDuration() + ". Approved by "
+                        + end.approvers() + ". Asked by " + Sentences.withFullStop(facts.getOrDefault("Asked by", "")),
                 "Before: " + facts.get("Before") + ".",
                 "Result: " + facts.get("Result"),
-                end.next().orElse(""));
+                end.findRemainingWork().orElse(""));
     }
 
-    private static List<Notice> changed(Progress now, String text) {
+    private static List<Notice> runNotice(Progress now, String text) {
         return List.of(new Notice.RunChanged(now.run(), now.digest().brief(), now.state(), text));
     }
 }
