@@ -30,7 +30,7 @@ import dev.quorate.core.intake.VoteHandler;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
@@ -199,7 +199,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         runResumer = new RunResumer(rooms, recorder, votes, policy, expiry, clock);
     }
 
-    private List<Watched> clusters() {
+    private List<ClusterPorts> clusters() {
         return rooms.queues().stream().map(RunQueue::cluster).toList();
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.ApprovalPolicy;
 import dev.quorate.core.intake.RateLimit;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Everything the engine needs, supplied by the code that wires the bot.
 public record EngineParts(
-        List<Watched> clusters,
+        List<ClusterPorts> clusters,
         List<Runbook> runbooks,
         ApprovalPolicy policy,
         People people,
@@ -22,7 +22,7 @@ public record EngineParts(
         RateLimit rateLimit) {
     /// Uses the standard rate limit.
     public EngineParts(
-            List<Watched> clusters,
+            List<ClusterPorts> clusters,
             List<Runbook> runbooks,
             ApprovalPolicy policy,
             People people,
@@ -39,7 +39,7 @@ public record EngineParts(
 
     /// Without a witness.
     public EngineParts(
-            List<Watched> clusters,
+            List<ClusterPorts> clusters,
             List<Runbook> runbooks,
             ApprovalPolicy policy,
             People people,

@@ -15,7 +15,7 @@ import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.UpgradeLook;
+import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
@@ -123,7 +123,7 @@ public record BotQuestionHandler(
             case RoomDirectory.NotFound(var refusal) -> notifier.refuseInRoom(incoming, refusal);
             case RoomDirectory.Found(var queue) -> {
                 var seen = new Observer(clock).observe(queue.cluster(), Purpose.DECISION);
-                var answer = new UpgradeLook(queue.cluster().etcd())
+                var answer = new UpgradeInspector(queue.cluster().etcd())
                         .checkUpgrade(seen, to.get(), text -> notifier.answerAsker(incoming, text));
                 tellRoom(incoming, UpgradeCheckText.of(seen, to.get(), answer), List.of(seen.at()));
             }
@@ -201,7 +201,7 @@ public record BotQuestionHandler(
                 .map(RunQueue::cluster)
                 .toList();
         var observer = new Observer(clock);
-        return BatchRunner.each(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
+        return BatchRunner.map(free, cluster -> observer.observe(cluster, Purpose.DECISION)).stream()
                 .flatMap(seen -> Repairs.leftIn(seen).stream())
                 .toList();
     }

@@ -11,7 +11,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.planning.PlanFactory;
 import dev.quorate.core.planning.TargetResolver;
@@ -54,7 +54,7 @@ public record ClusterQuestionHandler(
         }
     }
 
-    private void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion, Watched cluster)
+    private void answer(Incoming incoming, ParsedCommand.ClusterQuestion clusterQuestion, ClusterPorts cluster)
             throws InterruptedException {
         var question = clusterQuestion.question();
         var seen = observer.observe(cluster, new Purpose.Answer(List.of(), addPast), question.details());

@@ -44,7 +44,7 @@ public final class DuplicateClusterGuard {
                 .distinct()
                 .flatMap(name -> rooms.findQueue(name).stream())
                 .toList();
-        var _ = BatchRunner.each(
+        var _ = BatchRunner.map(
                 others,
                 other -> known.merge(
                         Set.of(queue.name(), other.name()),

@@ -19,11 +19,11 @@ public final class BatchRunner {
     private BatchRunner() {}
 
     public interface Work<T, R> {
-        R on(T one) throws InterruptedException;
+        R apply(T one) throws InterruptedException;
     }
 
     /// The results in the order of `all`.
-    public static <T, R> List<R> each(Collection<T> all, Work<T, R> work) throws InterruptedException {
+    public static <T, R> List<R> map(Collection<T> all, Work<T, R> work) throws InterruptedException {
         var free = new Semaphore(AT_ONCE);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var begun = new ArrayList<Future<R>>();
@@ -31,7 +31,7 @@ public final class BatchRunner {
                 var taken = free.tryAcquire(BUSY_SECONDS, TimeUnit.SECONDS) ? 1 : 0;
                 begun.add(threads.submit(() -> {
                     try {
-                        return work.on(one);
+                        return work.apply(one);
                     } finally {
                         free.release(taken);
                     }
@@ -44,8 +44,9 @@ public final class BatchRunner {
     /// Works on all at the same time, for the few endpoints or hosts of one cluster. Keeps the order of `all`.
     public static <T, R> List<R> mapAtOnce(Collection<T> all, Work<T, R> work) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return awaitAll(
-                    all.stream().map(one -> threads.submit(() -> work.on(one))).toList());
+            return awaitAll(all.stream()
+                    .map(one -> threads.submit(() -> work.apply(one)))
+                    .toList());
         }
     }
 

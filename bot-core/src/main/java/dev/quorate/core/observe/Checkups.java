@@ -1,6 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import java.util.List;

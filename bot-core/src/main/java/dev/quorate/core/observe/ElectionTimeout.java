@@ -16,32 +16,32 @@ public record ElectionTimeout(Duration time) {
 
     /// Reads the timeout from the units of these hosts: flag, variable or configuration file. A value below etcd's
     /// default shortens no wait.
-    public static ElectionTimeout on(List<HostView> hosts) {
+    public static ElectionTimeout longestOn(List<HostView> hosts) {
         return new ElectionTimeout(hosts.stream()
                 .flatMap(host -> host.unit().stream())
-                .flatMap(unit -> configured(unit).stream())
+                .flatMap(unit -> readSetting(unit).stream())
                 .reduce(ETCDS_OWN, (one, other) -> one.compareTo(other) < 0 ? other : one));
     }
 
-    private static Optional<Duration> configured(UnitFacts unit) {
+    private static Optional<Duration> readSetting(UnitFacts unit) {
         return unit.setting("ETCD_ELECTION_TIMEOUT")
                 .filter(value -> value.matches("\\d{1,9}"))
                 .map(value -> Duration.ofMillis(Math.min(MOST_MILLIS, Long.parseLong(value))));
     }
 
     /// Returns the deadline for a membership change: etcd's own timeout plus one second in transit.
-    public Duration forCall() {
+    public Duration callDeadline() {
         return time.multipliedBy(2).plusSeconds(6);
     }
 
     /// After this wait and a current read, a change that is not visible will never happen. The request may have
     /// been sent at the end of its deadline, and another bot may observe the cluster 10 s after it began.
-    public Duration forLateCall() {
+    public Duration lateCallWait() {
         return time.multipliedBy(4).plusSeconds(4);
     }
 
     /// Members elect within two timeouts; votes may split, and then it takes another two.
-    Duration forElection() {
+    Duration electionWait() {
         return time.multipliedBy(4).plusSeconds(1);
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class HashCache {
         if (!(earlier.health() instanceof ClusterHealth.Clear health)) {
             return earlier;
         }
-        var seen = new LaggingVoters(cluster.etcd()).askAgain(earlier);
+        var seen = new LaggingVoterReader(cluster.etcd()).rereadLagging(earlier);
         var members = MemberData.of(seen, health);
         // While the alarm is raised etcd takes no writes, so nobody waits for a hash.
         if (!health.isCorrupt()) {
@@ -56,7 +57,7 @@ final class HashCache {
                 return seen.with(before.hashes());
             }
         }
-        var hashed = new Hashes(cluster, clock).in(seen);
+        var hashed = new HashReader(cluster, clock).addHashes(seen);
         if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
             known.put(seen.name(), new EqualHashes(hashed.hashes(), clock.elapsed()));
         }

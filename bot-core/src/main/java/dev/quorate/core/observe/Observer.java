@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.SplitBrain;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
@@ -61,7 +62,7 @@ public final class Observer {
         var seen = new LinkedHashMap<ClusterName, ClusterState>();
         List<ClusterReader> doubtful = List.copyOf(clusters);
         for (var round = 1; round <= MOST_ROUNDS_AT_START; round++) {
-            BatchRunner.each(
+            BatchRunner.map(
                             doubtful,
                             cluster -> clusters.size() > FEW_CLUSTERS
                                     ? reader(cluster).readUntilStable(List.of(), Set.of(), List.of())
@@ -81,7 +82,7 @@ public final class Observer {
 
     /// Adds the voters' hashes, for scheduled snapshots, which have no access to the hosts.
     public ClusterState addHashes(EtcdReader etcd, ClusterState seen) throws InterruptedException {
-        return new Hashes(etcd, Optional.empty(), clock).in(seen);
+        return new HashReader(etcd, Optional.empty(), clock).addHashes(seen);
     }
 
     static <T> List<T> all(List<Future<T>> futures) throws InterruptedException {
@@ -98,7 +99,7 @@ public final class Observer {
         return switch (purpose) {
             case Purpose.Decision(var focus) -> reader(cluster).readAll(focus);
             case Purpose.Answer(var focus, _) ->
-                new StateReader(cluster, clock, Patience.Mode.ANSWER).readAll(focus);
+                new StateReader(cluster, clock, TimeoutPolicy.Mode.ANSWER).readAll(focus);
             case Purpose.Poll _ -> reader(cluster).readEndpoints();
             case Purpose.ConnectionTest(var deadline) -> reader(cluster).readEndpointsOnce(deadline);
             case Purpose.PlanStart(var runbook) -> {
@@ -112,9 +113,12 @@ public final class Observer {
                 addForAdvice(cluster, runbook, seen, effort);
             case Purpose.MoreDetails(var seen) -> seen;
             case Purpose.SecondSample(var first) -> {
-                var exam = new NextStarts(cluster, clock).again(first).exam();
-                var vitals = new EndpointExams(cluster, clock).again(first);
-                yield first.with(new Examination(exam.hosts(), vitals, exam.runs(), exam.past(), clock.lostLately()));
+                var diagnostics = new NextStartProber(cluster, clock)
+                        .probeSlowHosts(first)
+                        .exam();
+                var vitals = new VitalsReader(cluster, clock).sampleAgain(first);
+                yield first.with(new Examination(
+                        diagnostics.hosts(), vitals, diagnostics.runs(), diagnostics.past(), clock.lostLately()));
             }
             case Purpose.Refresh(var seen, var focus, var stale) ->
                 reader(cluster).refresh(focus, stale, seen);
@@ -122,23 +126,25 @@ public final class Observer {
                 reader(cluster).refreshAround(host, focus, seen);
             case Purpose.StepChecks checks -> addForStep(cluster, checks);
             case Purpose.StartCheck(var seen) ->
-                new DatabaseLook(cluster).withHiddenQuotas(new StoredData(cluster, clock).forElection(seen));
-            case Purpose.HostData(var seen, var host) -> new StoredData(cluster, clock).on(host, seen);
+                new DatabaseReader(cluster).withHiddenQuotas(new StoredDataReader(cluster, clock).addForElection(seen));
+            case Purpose.HostData(var seen, var host) -> new StoredDataReader(cluster, clock).addHost(host, seen);
             case Purpose.SetAsideData(var seen, var host, var path) ->
-                new AsideCopies(cluster.hosts()).with(host, path, seen);
+                new SetAsideDataReader(cluster.hosts()).addOne(host, path, seen);
         };
     }
 
     private StateReader reader(ClusterReader cluster) {
-        return new StateReader(cluster, clock, Patience.Mode.DECISION);
+        return new StateReader(cluster, clock, TimeoutPolicy.Mode.DECISION);
     }
 
     private ClusterState addForAnswer(ClusterReader cluster, Set<Detail> details, ClusterState withPast)
             throws InterruptedException {
-        var read = details.contains(Detail.ALL_STORED_DATA) ? new AsideCopies(cluster.hosts()).in(withPast) : withPast;
+        var read = details.contains(Detail.ALL_STORED_DATA)
+                ? new SetAsideDataReader(cluster.hosts()).addAll(withPast)
+                : withPast;
         var seen = read.with(read.exam().slowedBy(clock.lostLately()));
         if (details.contains(Detail.USAGE)) {
-            return new DatabaseLook(cluster).withUsage(seen);
+            return new DatabaseReader(cluster).withUsage(seen);
         }
         return details.contains(Detail.HASHES) ? hashCache.addIfCheap(cluster, seen) : seen;
     }
@@ -158,18 +164,18 @@ public final class Observer {
     private static ClusterState addDataForPlan(
             ClusterReader cluster, Runbook runbook, ClusterState seen, boolean mayReadUsage)
             throws InterruptedException {
-        var databases = new DatabaseLook(cluster);
+        var databases = new DatabaseReader(cluster);
         var needsUsage = runbook.details().contains(Detail.USAGE);
         var read = seen;
         // The card of a split shows how many keys each side has.
         if (needsUsage
                 || runbook.details().contains(Detail.DATABASES)
                 || SplitBrain.detect(seen).isPresent()) {
-            read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.sampled(seen);
+            read = needsUsage && mayReadUsage ? databases.withUsageIfQuick(seen) : databases.withMetrics(seen);
         } else if (runbook.touchesMembers()) {
             read = databases.withHiddenQuotas(databases.withClusterVersion(seen));
         }
-        return new AsideCopies(cluster.hosts()).in(read);
+        return new SetAsideDataReader(cluster.hosts()).addAll(read);
     }
 
     /// Adds hashes if etcd reports corruption, or if the runbook asks for them and every voter is healthy.
@@ -180,24 +186,24 @@ public final class Observer {
                         || runbook.details().contains(Detail.HASHES_IF_DEGRADED)
                         || (runbook.details().contains(Detail.HASHES)
                                 && health.quorum().healthy() == health.quorum().voters()));
-        return areNeeded ? new Hashes(cluster, clock).in(seen) : seen;
+        return areNeeded ? new HashReader(cluster, clock).addHashes(seen) : seen;
     }
 
     private ClusterState addForStep(ClusterReader cluster, Purpose.StepChecks checks) throws InterruptedException {
         var details = EnumSet.noneOf(Detail.class);
         details.addAll(checks.step().before().details());
         details.addAll(checks.step().after().details());
-        var stored = new StoredData(cluster, clock);
+        var stored = new StoredDataReader(cluster, clock);
         var focus = checks.focus();
         var seen = checks.earlier();
         // A removal names no host, so the focus is still that of the step before. In a plan for several members it is
         // another one.
         if (checks.step().before() instanceof DataCheck.DownWithoutMore(_, var host)
                 && focus.filter(one -> one.address().equals(host)).isEmpty()) {
-            seen = stored.on(host, seen);
+            seen = stored.addHost(host, seen);
         }
         if (details.contains(Detail.STORED_DATA) && focus.isPresent()) {
-            seen = stored.on(focus.get().address(), seen);
+            seen = stored.addHost(focus.get().address(), seen);
         }
         return addDetails(cluster, details, seen, Optional.of(checks));
     }
@@ -212,43 +218,43 @@ public final class Observer {
             throws InterruptedException {
         var seen = addDiagnostics(cluster, details, earlier, step.flatMap(Purpose.StepChecks::focus));
         if (details.contains(Detail.CERTIFICATES)) {
-            seen = new EndpointExams(cluster, clock).withCertificates(seen);
+            seen = new VitalsReader(cluster, clock).withCertificates(seen);
         }
         if (details.contains(Detail.ELECTION) && seen.health() instanceof ClusterHealth.NoQuorum) {
-            seen = new StoredData(cluster, clock).anewForElection(seen);
+            seen = new StoredDataReader(cluster, clock).rereadForElection(seen);
         }
         if (details.contains(Detail.RENEWAL) || details.contains(Detail.RENEWAL_PORTS)) {
-            seen = new CertificateLook(cluster, details.contains(Detail.RENEWAL_PORTS)).in(seen);
+            seen = new CertificateReader(cluster, details.contains(Detail.RENEWAL_PORTS)).addCertificates(seen);
         }
         if (details.contains(Detail.DATABASES)) {
-            seen = new DatabaseLook(cluster).sampled(seen);
+            seen = new DatabaseReader(cluster).withMetrics(seen);
         }
         if (details.contains(Detail.KEY_HISTORY) || details.contains(Detail.VITALS)) {
-            seen = new DatabaseLook(cluster).withKeyHistory(seen);
+            seen = new DatabaseReader(cluster).withKeyHistory(seen);
         }
         if (details.contains(Detail.WRITES)) {
             var checks = step.orElseThrow(() -> new IllegalArgumentException("only a step may try a write"));
-            seen = new Writes(checks.etcd()).in(seen);
+            seen = new WriteProber(checks.etcd()).probeAll(seen);
         }
-        return details.contains(Detail.HASHES) ? new Hashes(cluster, clock).in(seen) : seen;
+        return details.contains(Detail.HASHES) ? new HashReader(cluster, clock).addHashes(seen) : seen;
     }
 
     /// The stored data is read at the same time as the rest, because somebody waits.
     private ClusterState addDiagnostics(
             ClusterReader cluster, Set<Detail> details, ClusterState seen, Optional<HostFocus> focus)
             throws InterruptedException {
-        Examiner.Reading stored =
-                details.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : same -> same;
+        DiagnosticsReader.ParallelRead stored =
+                details.contains(Detail.ALL_STORED_DATA) ? new StoredDataReader(cluster, clock)::addAll : same -> same;
         if (details.contains(Detail.RESTART)) {
-            return new NextStarts(cluster, clock).beforeStop(seen, focus, stored);
+            return new NextStartProber(cluster, clock).probeBeforeStop(seen, focus, stored);
         }
         if (details.contains(Detail.NEXT_START)) {
-            return new NextStarts(cluster, clock).forQuestion(seen, stored);
+            return new NextStartProber(cluster, clock).probeForAnswer(seen, stored);
         }
         var all = details.contains(Detail.VITALS) || details.contains(Detail.CERTIFICATES);
         return all || details.contains(Detail.CAUSES)
-                ? new Examiner(cluster, clock).in(seen, all, stored)
-                : stored.in(seen);
+                ? new DiagnosticsReader(cluster, clock).addDiagnostics(seen, all, stored)
+                : stored.addTo(seen);
     }
 
     /// Hashes come later, and only where they can help.

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,14 +19,14 @@ import java.util.concurrent.Executors;
 /// Reads all endpoints and hosts of a cluster in parallel, each with its own deadline. Contradictory answers are
 /// read again before they are trusted, because endpoints may differ briefly while a change is being applied. So are
 /// answers during an election.
-record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
+record StateReader(ClusterReader cluster, Clock clock, TimeoutPolicy.Mode mode) {
     private static final Duration BETWEEN = Duration.ofMillis(150);
     private static final int MOST_READS = 4;
 
     ClusterState readAll(List<HostFocus> focus) throws InterruptedException {
         var asked = cluster.inventory();
         var seen = readUntilStable(focus, asked.hosts(), List.of());
-        return cluster.names().learn(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
+        return cluster.names().learnNames(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
                 ? readUntilStable(focus, cluster.inventory().hosts(), List.of())
                 : seen;
     }
@@ -46,7 +47,7 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
             return false;
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return new Patience(cluster, clock, mode, threads).answerAtLast(late);
+            return new TimeoutPolicy(cluster, clock, mode, threads).retrySlowEndpoints(late);
         }
     }
 
@@ -99,31 +100,31 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
     }
 
     /// Reads all endpoints again after one host was read. The observation is as old as that host's view.
-    ClusterState refreshAround(HostView visited, List<HostFocus> planned, ClusterState known)
+    ClusterState refreshAround(HostView toRead, List<HostFocus> planned, ClusterState known)
             throws InterruptedException {
         var fresh = readUntilStable(planned, Set.of(), known.hosts());
         return new ClusterState(
                 fresh.name(),
-                visited.evidence().at(),
+                toRead.evidence().at(),
                 fresh.endpoints(),
-                known.with(visited).hosts(),
+                known.with(toRead).hosts(),
                 fresh.snapshots());
     }
 
     /// `known`: the hosts as they were seen before, for an observation that does not read them all.
-    ClusterState readUntilStable(List<HostFocus> focus, Set<Address> visited, List<HostView> known)
+    ClusterState readUntilStable(List<HostFocus> focus, Set<Address> toRead, List<HostView> known)
             throws InterruptedException {
         var begun = clock.elapsed();
-        var seen = readOnce(focus, visited);
-        var elected = begun.plus(
-                ElectionTimeout.on(known.isEmpty() ? seen.hosts() : known).forElection());
+        var seen = readOnce(focus, toRead);
+        var elected = begun.plus(ElectionTimeout.longestOn(known.isEmpty() ? seen.hosts() : known)
+                .electionWait());
         for (var reads = 1; shouldReadAgain(seen, reads, elected); reads++) {
             clock.pause(BETWEEN);
-            seen = readOnce(focus, visited);
+            seen = readOnce(focus, toRead);
         }
         if (spansElection(seen)) {
             clock.pause(BETWEEN);
-            return readOnce(focus, visited);
+            return readOnce(focus, toRead);
         }
         return seen;
     }
@@ -138,18 +139,22 @@ record StateReader(ClusterReader cluster, Clock clock, Patience.Mode mode) {
         };
     }
 
-    private ClusterState readOnce(List<HostFocus> focus, Set<Address> visited) throws InterruptedException {
+    private ClusterState readOnce(List<HostFocus> focus, Set<Address> toRead) throws InterruptedException {
         var at = clock.now();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var patience = new Patience(cluster, clock, mode, threads);
-            var visits = visited.stream()
-                    .map(host -> patience.visit(host, findFocus(host, focus)))
+            var timeouts = new TimeoutPolicy(cluster, clock, mode, threads);
+            var hostReads = toRead.stream()
+                    .map(host -> timeouts.startHostRead(host, findFocus(host, focus)))
                     .toList();
             var snapshots = cluster.etcd().snapshots();
-            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints(), visits));
-            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory()), visits));
-            var hosts = patience.end(visits, views);
-            patience.ask(UnlistedEndpoints.withoutList(views, hosts, focus, cluster.inventory()), visits).stream()
+            var views =
+                    new ArrayList<>(timeouts.readEndpoints(cluster.inventory().endpoints(), hostReads));
+            views.addAll(
+                    timeouts.readEndpoints(UnlistedEndpoints.fromMemberList(views, cluster.inventory()), hostReads));
+            var hosts = timeouts.awaitHosts(hostReads, views);
+            timeouts
+                    .readEndpoints(UnlistedEndpoints.fromHosts(views, hosts, focus, cluster.inventory()), hostReads)
+                    .stream()
                     .filter(EndpointView.Answered.class::isInstance)
                     .forEach(views::add);
             return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);

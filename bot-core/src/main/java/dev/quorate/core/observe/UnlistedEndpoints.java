@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 final class UnlistedEndpoints {
     private UnlistedEndpoints() {}
 
-    static List<Url> of(List<EndpointView> views, Inventory inventory) {
+    static List<Url> fromMemberList(List<EndpointView> views, Inventory inventory) {
         var hosts = views.stream()
-                .flatMap(view -> members(view).stream())
+                .flatMap(view -> listedMembers(view).stream())
                 .filter(Member::started)
                 .flatMap(member -> member.peerUrls().stream())
                 .map(Url::address);
@@ -25,9 +25,9 @@ final class UnlistedEndpoints {
     }
 
     /// Without a quorum nobody lists the members. Then a host is asked if a plan works on it, or if etcd runs there.
-    static List<Url> withoutList(
+    static List<Url> fromHosts(
             List<EndpointView> views, List<HostView> hosts, List<HostFocus> focus, Inventory inventory) {
-        if (views.stream().anyMatch(view -> !members(view).isEmpty())) {
+        if (views.stream().anyMatch(view -> !listedMembers(view).isEmpty())) {
             return List.of();
         }
         var running = hosts.stream()
@@ -44,7 +44,7 @@ final class UnlistedEndpoints {
                 .toList();
     }
 
-    private static List<Member> members(EndpointView view) {
+    private static List<Member> listedMembers(EndpointView view) {
         return view instanceof EndpointView.Answered answered
                         && answered.reading() instanceof EndpointView.Current current
                 ? current.members()

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Machine;
+import dev.quorate.core.observe.access.MachineIdentity;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +110,7 @@ public sealed interface ClusterOverlap {
     }
 
     private static boolean isOneMachine(HostView.Reached one, HostView.Reached other) {
-        return Machine.of(one.facts()).equals(Machine.of(other.facts()));
+        return MachineIdentity.of(one.facts()).equals(MachineIdentity.of(other.facts()));
     }
 
     /// Hosts that have lost all their data show no id. That is an answer too, if the others' hosts were seen.

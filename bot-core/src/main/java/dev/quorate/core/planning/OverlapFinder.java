@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// Takes the observations that tell whether two entries of the configuration are one etcd.
 public record OverlapFinder(Clock clock) {
-    public record ObservedCluster(Watched cluster, ClusterOverlap.Entry entry) {
+    public record ObservedCluster(ClusterPorts cluster, ClusterOverlap.Entry entry) {
         ClusterName name() {
             return entry.seen().name();
         }
@@ -34,7 +34,7 @@ public record OverlapFinder(Clock clock) {
         }
     }
 
-    public ClusterOverlap compare(Watched one, Watched other) throws InterruptedException {
+    public ClusterOverlap compare(ClusterPorts one, ClusterPorts other) throws InterruptedException {
         var observer = new Observer(clock);
         var first = toEntry(one, observer.observe(one, Purpose.DECISION));
         var second = toEntry(other, observer.observe(other, Purpose.DECISION));
@@ -81,7 +81,7 @@ public record OverlapFinder(Clock clock) {
     private Map<ClusterName, ClusterState> observeEndpoints(
             List<ObservedCluster> all, List<Pair> pairs, Function<Pair, ClusterName> side) throws InterruptedException {
         var wanted = pairs.stream().filter(Pair::isUnsure).map(side).collect(Collectors.toSet());
-        return BatchRunner.each(
+        return BatchRunner.map(
                         all.stream().filter(one -> wanted.contains(one.name())).toList(),
                         one -> new Observer(clock).observe(one.cluster(), Purpose.POLL))
                 .stream()
@@ -89,13 +89,13 @@ public record OverlapFinder(Clock clock) {
     }
 
     /// Adds the resolved endpoints to an observation.
-    public static ClusterOverlap.Entry toEntry(Watched cluster, ClusterState seen) throws InterruptedException {
+    public static ClusterOverlap.Entry toEntry(ClusterPorts cluster, ClusterState seen) throws InterruptedException {
         var endpoints = cluster.names().configured().endpoints();
         var dns = cluster.names().resolve(endpoints.stream().map(Url::address).toList());
         return new ClusterOverlap.Entry(
                 seen,
                 endpoints.stream()
-                        .flatMap(url -> dns.of(url.address()).stream()
+                        .flatMap(url -> dns.addressesOf(url.address()).stream()
                                 .map(address -> new Url(url.scheme(), address.value(), url.port())))
                         .collect(Collectors.toSet()));
     }

@@ -8,9 +8,9 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Trials;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -76,12 +76,13 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     private record Scenario(Repair repair, Optional<Member> member, ClusterState state) {}
 
-    public ClusterState observe(Watched cluster) throws InterruptedException {
+    public ClusterState observe(ClusterPorts cluster) throws InterruptedException {
         return new Observer(clock).observe(cluster, Purpose.DECISION);
     }
 
     /// `lineage` is what the audit record knows of the cluster's ids, if it can be read.
-    public Result check(Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
+    public Result check(ClusterPorts cluster, ClusterState look, Optional<Lineage> lineage)
+            throws InterruptedException {
         var seen = lineage.map(look::with).orElse(look);
         var manager = PlanFactory.findManager(cluster.inventory(), seen);
         if (manager.isPresent()) {
@@ -120,7 +121,7 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
         return all;
     }
 
-    private List<Case> checkScenarios(Watched cluster, List<Scenario> all) throws InterruptedException {
+    private List<Case> checkScenarios(ClusterPorts cluster, List<Scenario> all) throws InterruptedException {
         var tools = new RestoreToolSelector(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {
@@ -133,7 +134,9 @@ public record RepairPreflight(List<Runbook> runbooks, Disk disk, Clock clock) {
                 trials.add(new Trial(plan, 1, all.get(at).state()));
             }
         }
-        var results = new Trials(cluster.etcd(), cluster.hosts()).of(trials).iterator();
+        var results = new PreflightRunner(cluster.etcd(), cluster.hosts())
+                .check(trials)
+                .iterator();
         var cases = new ArrayList<Case>();
         for (var at = 0; at < all.size(); at++) {
             var readiness = switch (planned.get(at)) {

@@ -3,10 +3,10 @@ package dev.quorate.core.planning;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.RestoreTestRemark;
-import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Trials;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -38,7 +38,7 @@ public record RequestPlanner(PlanFactory planning, ClusterReader cluster, Disk d
                         .planWithWorkingTools(state -> runbook.plan(ask, state), complete),
                 withPast);
         if (planned instanceof Plan plan) {
-            var readiness = new Trials(cluster.etcd(), cluster.hosts()).of(plan, 1, seen);
+            var readiness = new PreflightRunner(cluster.etcd(), cluster.hosts()).check(plan, 1, seen);
             var explained = new PlanCauseAnnotator(
                             runbook, complete, planning.forAdviceWithoutReads(cluster.inventory()))
                     .annotate(plan);

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Whereabouts;
-import dev.quorate.core.observe.HostNames;
+import dev.quorate.core.observe.access.HostNames;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
         return switch (typed) {
             case Ask.ForName _ -> typed;
             case Ask.ForAddress(var address) ->
-                new Ask.ForAddress(names.meant(address).orElse(address));
+                new Ask.ForAddress(names.resolveAlias(address).orElse(address));
             case Ask.ForMember(var target) -> new Ask.ForMember(resolve(target));
             case Ask.ForMembers(var targets) -> {
                 var all = new ArrayList<Target>();
@@ -83,7 +83,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
     }
 
     private Optional<Url> findEndpoint(Predicate<Url> fits) {
-        return findUnique(endpoints().filter(url -> fits.test(url) || fits.test(names.dialed(url))));
+        return findUnique(endpoints().filter(url -> fits.test(url) || fits.test(names.urlToDial(url))));
     }
 
     /// A proxy answers as a member too, so on a host with a unit its log decides.
@@ -100,7 +100,8 @@ public record TargetResolver(HostNames names, ClusterState seen) {
         if (answer.isPresent()) {
             return isOwnHost ? byLog : health.member(answer.get().status().memberId());
         }
-        return byLog.or(() -> names.lastAt(endpoint).flatMap(health::member).filter(member -> !health.healthy(member)))
+        return byLog.or(() ->
+                        names.lastMemberAt(endpoint).flatMap(health::member).filter(member -> !health.healthy(member)))
                 .or(() -> findUnique(health.members().stream()
                         .filter(member ->
                                 !health.healthy(member) && member.clientUrls().contains(endpoint))));
@@ -120,7 +121,7 @@ public record TargetResolver(HostNames names, ClusterState seen) {
     }
 
     private Target resolveHost(Target typed) throws InterruptedException {
-        return names.meant(new Address(typed.word()))
+        return names.resolveAlias(new Address(typed.word()))
                 .or(() -> findEndpoint(typed).filter(this::isOnlyOnHost).map(Url::address))
                 .filter(host -> !namesOtherMember(typed, host))
                 .map(host -> new Target(host.value()))

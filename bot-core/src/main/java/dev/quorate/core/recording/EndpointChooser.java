@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Checkpoint;
@@ -34,12 +34,13 @@ public final class EndpointChooser {
     }
 
     /// A plan has the members' names for its hosts, and a person needs the configured one.
-    public static EndpointChooser forClusters(List<Watched> clusters) {
+    public static EndpointChooser forClusters(List<ClusterPorts> clusters) {
         return new EndpointChooser(clusters.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         cluster -> cluster.inventory().name(),
                         cluster -> plan -> cluster.names()
-                                .dialed(findUnaffected(plan, cluster.inventory().endpoints())))));
+                                .urlToDial(
+                                        findUnaffected(plan, cluster.inventory().endpoints())))));
     }
 
     /// Returns the notices for an event. `now` and `sealed` are the progress and the audit record including that

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.observe.ElectionTimeout;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Mask;
@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed. It is the only way to a host,
 /// and lets no action that can start etcd through without the gate.
-record ActionExecutor(Watched cluster, Gate gate) {
+record ActionExecutor(ClusterPorts cluster, Gate gate) {
 
     interface Gate {
         /// Returns the verdict that keeps the action from running now, if there is one. `current` is the
@@ -146,7 +146,7 @@ record ActionExecutor(Watched cluster, Gate gate) {
             Duration deadline,
             SnapshotReader.Transfer saving) {
         var isPrompt = action.effects().pace() == Effects.Pace.PROMPT;
-        var callDeadline = isPrompt ? ElectionTimeout.on(seen.hosts()).forCall() : deadline;
+        var callDeadline = isPrompt ? ElectionTimeout.longestOn(seen.hosts()).callDeadline() : deadline;
         return ResolvedCall.resolve(action, seen, health)
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)

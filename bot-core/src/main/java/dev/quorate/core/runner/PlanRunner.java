@@ -8,7 +8,7 @@ import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideDataText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
@@ -38,12 +38,12 @@ final class PlanRunner {
     private final StepRunner steps;
     private final HaltHandler halts;
     private final ApproverVerifier approvers;
-    private final Watched cluster;
+    private final ClusterPorts cluster;
     private final BooleanSupplier goingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
     private long passed;
 
-    PlanRunner(Permit permit, RunId run, Watched cluster, RunContext context) {
+    PlanRunner(Permit permit, RunId run, ClusterPorts cluster, RunContext context) {
         this.permit = permit;
         this.run = run;
         this.cluster = cluster;

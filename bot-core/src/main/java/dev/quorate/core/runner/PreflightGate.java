@@ -1,7 +1,7 @@
 package dev.quorate.core.runner;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.observe.Trials;
+import dev.quorate.core.observe.PreflightRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.port.Clock;
@@ -17,13 +17,13 @@ final class PreflightGate {
     private static final Duration FRESH = Duration.ofSeconds(3);
 
     private final Plan plan;
-    private final Trials preflight;
+    private final PreflightRunner preflight;
     private final Clock clock;
     private Optional<PassedCheck> passed = Optional.empty();
 
     private record PassedCheck(int step, Duration at) {}
 
-    PreflightGate(Plan plan, Trials preflight, Clock clock) {
+    PreflightGate(Plan plan, PreflightRunner preflight, Clock clock) {
         this.plan = plan;
         this.preflight = preflight;
         this.clock = clock;
@@ -40,7 +40,7 @@ final class PreflightGate {
     }
 
     Readiness checkFrom(Mark mark, ClusterState seen) throws InterruptedException {
-        var readiness = preflight.of(plan, mark.step(), seen);
+        var readiness = preflight.check(plan, mark.step(), seen);
         passed = readiness.isReady() ? Optional.of(new PassedCheck(mark.step(), clock.elapsed())) : Optional.empty();
         return readiness;
     }

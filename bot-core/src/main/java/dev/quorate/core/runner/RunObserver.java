@@ -6,10 +6,10 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.observe.AbsentHosts;
+import dev.quorate.core.observe.AbsentHostPoller;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -43,7 +43,7 @@ final class RunObserver implements AutoCloseable {
     private static final Duration ROUND = Duration.ofSeconds(5);
 
     private final Plan plan;
-    private final AbsentHosts absent;
+    private final AbsentHostPoller absent;
     private final Observer observer;
     private final EtcdPort etcd;
     private final Clock clock;
@@ -69,9 +69,9 @@ final class RunObserver implements AutoCloseable {
     /// The step that the observations are for.
     private Optional<Step> step = Optional.empty();
 
-    RunObserver(Plan plan, Watched cluster, Clock clock) {
+    RunObserver(Plan plan, ClusterPorts cluster, Clock clock) {
         this.plan = plan;
-        this.absent = new AbsentHosts(cluster, clock);
+        this.absent = new AbsentHostPoller(cluster, clock);
         this.observer = new Observer(clock);
         this.etcd = cluster.etcd();
         this.clock = clock;

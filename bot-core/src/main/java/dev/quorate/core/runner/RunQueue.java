@@ -3,7 +3,7 @@ package dev.quorate.core.runner;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
@@ -28,16 +28,16 @@ public final class RunQueue {
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final MemberListCache seen;
-    private final Watched cluster;
+    private final ClusterPorts cluster;
     private final RunContext context;
     private final Clock clock;
     private volatile Optional<Thread> runnerThread = Optional.empty();
     /// When a run was last started, or a start was attempted.
     private Duration begun;
 
-    public RunQueue(Watched cluster, RunContext context) {
+    public RunQueue(ClusterPorts cluster, RunContext context) {
         seen = new MemberListCache(cluster.etcd());
-        this.cluster = new Watched(cluster.names(), seen, cluster.hosts());
+        this.cluster = new ClusterPorts(cluster.names(), seen, cluster.hosts());
         this.context = context;
         this.clock = context.clock();
         this.begun = clock.elapsed();
@@ -51,7 +51,7 @@ public final class RunQueue {
         return cluster.inventory();
     }
 
-    public Watched cluster() {
+    public ClusterPorts cluster() {
         return cluster;
     }
 
@@ -146,11 +146,11 @@ public final class RunQueue {
         var runner = new PlanRunner(permit, run, cluster, context);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
-            cluster.names().hold(planned);
+            cluster.names().pinNames(planned);
             try {
                 runner.execute();
             } finally {
-                cluster.names().release();
+                cluster.names().unpinNames();
             }
         }));
     }

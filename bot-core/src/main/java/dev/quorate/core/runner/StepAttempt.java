@@ -255,7 +255,7 @@ record StepAttempt(Plan plan, Mark mark) {
     Duration notDoneAfter(ClusterState seen) {
         return effects().host().isPresent()
                 ? HOST_BARRIER
-                : ElectionTimeout.on(seen.hosts()).forLateCall();
+                : ElectionTimeout.longestOn(seen.hosts()).lateCallWait();
     }
 
     /// Checks whether this observation could show that the action has not happened. A call to etcd needs a clear

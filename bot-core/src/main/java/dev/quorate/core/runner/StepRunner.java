@@ -10,8 +10,8 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.RefusedStartText;
 import dev.quorate.core.notice.SetAsideDataText;
-import dev.quorate.core.observe.Trials;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.PreflightRunner;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
@@ -74,7 +74,7 @@ public final class StepRunner implements AutoCloseable {
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
     private Optional<PollTimer> unready = Optional.empty();
 
-    StepRunner(Plan plan, RunId run, Watched cluster, RunContext context, HaltHandler halts) {
+    StepRunner(Plan plan, RunId run, ClusterPorts cluster, RunContext context, HaltHandler halts) {
         this.plan = plan;
         this.run = run;
         this.recorder = context.recorder();
@@ -86,7 +86,7 @@ public final class StepRunner implements AutoCloseable {
                 plan, observer, seen -> past.addPast(seen, cluster.inventory()), clock, this::isStopRequested);
         this.executor = new ActionExecutor(cluster, gate);
         this.retryBackoff = new RetryBackoff(clock);
-        this.preflight = new PreflightGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
+        this.preflight = new PreflightGate(plan, new PreflightRunner(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new JournalRecorder(
                 run, cluster.hosts(), recorder, context.store().spool());
         this.halts = halts;

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.access.ClusterReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.Diagnose;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.ClusterReader;
-import dev.quorate.core.observe.HostNames;
-import dev.quorate.core.observe.Silences;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.observe.access.HostNames;
+import dev.quorate.core.observe.access.RecentTimeouts;
 import dev.quorate.core.port.EtcdReader;
 import dev.quorate.core.port.ForwardingEtcdReader;
 import dev.quorate.core.port.HostReader;
@@ -16,7 +16,8 @@ import java.util.List;
 
 /// A reader without the calls that put load on members. Nobody has asked for the watch's observations, so they must
 /// be harmless.
-record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, Silences silences) implements ClusterReader {
+record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, RecentTimeouts silences)
+        implements ClusterReader {
     /// For an observation that finds causes.
     static ClusterReader closely(ClusterReader cluster) {
         return new LightReads(cluster.names(), new Etcd(cluster.etcd(), false), cluster.hosts(), cluster.silences());
@@ -24,7 +25,7 @@ record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, Silences s
 
     /// For the poll of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
     static ClusterReader briefly(ClusterReader cluster) {
-        return new LightReads(cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new Silences());
+        return new LightReads(cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new RecentTimeouts());
     }
 
     private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.incident.Urgency;
-import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ final class Lookout implements Incidents.Explainer {
         this.common = common;
         var around = common.around();
         var inventory = cluster.inventory();
-        history = new History(cluster.names()::dialed);
+        history = new History(cluster.names()::urlToDial);
         poller = new Glances(cluster, around, history, common.pacing(), firstSample);
         background = new CloserLooks(cluster, around, history, common.pacing(), common.threads());
         explanations = new Explanations(cluster, common, background);

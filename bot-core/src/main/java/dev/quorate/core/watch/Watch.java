@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.incident.IncidentEvent;
-import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.access.ClusterReader;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;

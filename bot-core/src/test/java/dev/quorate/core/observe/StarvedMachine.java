@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /// A bot's machine on which each look at a simulated cluster must first wait for a CPU. Every thread has a time of its
 /// own, so that looks in parallel do not add up.
-final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
+public final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
     private static final class Times {
         Duration elapsed = Duration.ZERO;
         Duration lost = Duration.ZERO;
@@ -35,12 +35,12 @@ final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
     private final Map<Address, List<Duration>> deadlines = new ConcurrentHashMap<>();
     private volatile Duration longestLoss = Duration.ZERO;
 
-    StarvedMachine(SimulatedCluster cluster) {
+    public StarvedMachine(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
 
     /// From now on, a look at these members waits this long for a CPU.
-    void holdsUp(Duration time, int... members) {
+    public void holdsUp(Duration time, int... members) {
         for (var member : members) {
             queues.put(address(member), time);
         }
@@ -48,11 +48,11 @@ final class StarvedMachine implements Clock, ForwardingEtcd, ForwardingHosts {
     }
 
     /// The deadlines with which this member's etcd was asked.
-    List<Duration> deadlines(int member) {
+    public List<Duration> deadlines(int member) {
         return deadlines.getOrDefault(address(member), List.of());
     }
 
-    static Address address(int member) {
+    public static Address address(int member) {
         return new Address("10.0.1." + member);
     }
 

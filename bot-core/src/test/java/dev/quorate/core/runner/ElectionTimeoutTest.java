@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.ElectionTimeout;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -65,14 +65,15 @@ final class ElectionTimeoutTest {
     }
 
     private static Duration timeout(Scene scene) {
-        return ElectionTimeout.on(scene.state().hosts()).time();
+        return ElectionTimeout.longestOn(scene.state().hosts()).time();
     }
 
     private static Duration deadline(Scene scene) throws InterruptedException {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         var etcd = new Waiting();
         var executor = new ActionExecutor(
-                new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), (_, _, _) -> Optional.empty());
+                new ClusterPorts(cluster.inventory(List.of("console:ops")), etcd, cluster),
+                (_, _, _) -> Optional.empty());
         executor.execute(
                 Mark.forward(1),
                 List.of(new Action.RemoveMember(Scene.id(3))),

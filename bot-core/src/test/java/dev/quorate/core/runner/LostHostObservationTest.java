@@ -11,7 +11,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plans;
@@ -120,17 +120,17 @@ final class LostHostObservationTest {
     }
 
     private RunObserver afterFirstLook(Risk risk) throws InterruptedException {
-        var watched = new Watched(cluster.inventory(List.of()), ports, ports);
+        var clusterPorts = new ClusterPorts(cluster.inventory(List.of()), ports, ports);
         cluster.powerOff(3);
         var plan = Plans.of(
                 Plans.ask("alice", Optional.empty()),
-                new Observer(time).observe(watched, Purpose.DECISION),
+                new Observer(time).observe(clusterPorts, Purpose.DECISION),
                 List.of(
                         Plans.steps().get(1),
                         step(risk, new Action.StartAlone(Plans.HOST, Plans.UNIT, Plans.PEER)),
                         step(risk, new Action.Look()).sealing("clients have written")));
         cluster.kill(2);
-        var runObserver = new RunObserver(plan, watched, new PretendedRealTime(time));
+        var runObserver = new RunObserver(plan, clusterPorts, new PretendedRealTime(time));
         runObserver.observeBefore(STOP);
         ports.waitedFor.set(0);
         return runObserver;

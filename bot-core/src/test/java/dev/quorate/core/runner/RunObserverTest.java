@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
@@ -169,8 +169,8 @@ final class RunObserverTest {
     }
 
     private RunObserver looks(Plan plan, Clock watch) {
-        var watched = new Watched(cluster.inventory(List.of("console:ops")), cluster, visitors);
-        return new RunObserver(plan, watched, watch);
+        var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, visitors);
+        return new RunObserver(plan, clusterPorts, watch);
     }
 
     private String visitsBefore(RunObserver runObserver, Mark mark) throws InterruptedException {

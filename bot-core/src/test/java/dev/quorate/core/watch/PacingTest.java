@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -77,7 +77,7 @@ final class PacingTest {
         assertThat(begun.tryAcquire(3, Await.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
         var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
-        var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
+        var cluster = new ClusterPorts(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var notebook = new Notebook(new MemoryJournal().store().outbox());
         var around = new Surroundings(
                 seen -> seen,

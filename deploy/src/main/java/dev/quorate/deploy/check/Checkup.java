@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.detect.bot.SlowBotDetector;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.observe.BatchRunner;
-import dev.quorate.core.observe.OwnTime;
+import dev.quorate.core.observe.access.StallAwareDeadline;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
@@ -67,7 +67,7 @@ public final class Checkup {
             findings.addAll(PolicyFindings.of(configuration));
             findings.addAll(SshCertificateFindings.of(configuration, clock.now()));
             var done = new AtomicInteger();
-            BatchRunner.each(connectedClusters, connected -> {
+            BatchRunner.map(connectedClusters, connected -> {
                         var name = connected.inventory().name();
                         var lineage = drills.map(all -> all.lineage(name)).orElse(Lineage.UNKNOWN);
                         var found = awaited(startAccessChecks(executor, connected, lineage, drills.isPresent()));
@@ -157,7 +157,7 @@ public final class Checkup {
     private List<CheckLine> awaited(Part part, long begun, Duration within) throws InterruptedException {
         var lines = result(part, begun, within);
         if (lines.isEmpty() && clock.lostLately().compareTo(GRACE) > 0) {
-            return result(part, begun, within.plus(OwnTime.LIMIT))
+            return result(part, begun, within.plus(StallAwareDeadline.LIMIT))
                     .orElseGet(() -> List.of(CheckLine.fail(
                             part.name() + ": not checked, because my own machine is too slow", SlowBotDetector.CURE)));
         }

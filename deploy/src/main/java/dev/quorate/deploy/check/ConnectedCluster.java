@@ -3,7 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -15,11 +15,12 @@ import java.time.Duration;
 public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort hosts) {
     /// Reads each endpoint once, under its configured name.
     ClusterState testEndpoints(Clock clock, Duration deadline) throws InterruptedException {
-        return new Observer(clock).observe(new Watched(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
+        return new Observer(clock)
+                .observe(new ClusterPorts(inventory, etcd, hosts), new Purpose.ConnectionTest(deadline));
     }
 
     /// The cluster under its members' names, as the engine observes it.
-    public Watched watched(Resolver resolver) {
-        return Watched.of(inventory, etcd, hosts, resolver);
+    public ClusterPorts watched(Resolver resolver) {
+        return ClusterPorts.of(inventory, etcd, hosts, resolver);
     }
 }

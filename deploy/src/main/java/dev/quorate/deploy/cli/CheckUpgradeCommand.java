@@ -3,7 +3,7 @@ package dev.quorate.deploy.cli;
 import dev.quorate.core.notice.UpgradeCheckText;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.UpgradeLook;
+import dev.quorate.core.observe.UpgradeInspector;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
 import dev.quorate.core.upgrade.Release;
@@ -51,7 +51,7 @@ record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster
             }
             var cluster = connected.watched(new SystemResolver());
             var seen = new Observer(clock).observe(cluster, Purpose.DECISION);
-            var answer = new UpgradeLook(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
+            var answer = new UpgradeInspector(cluster.etcd()).checkUpgrade(seen, to, streams.err()::println);
             var now = clock.now();
             streams.print(
                     given.json(),

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.layout.WebPageAddress;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
@@ -68,7 +68,7 @@ final class RehearsalStage implements AutoCloseable {
                 .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));
         engine = new Engine(
                 new EngineParts(
-                        List.of(new Watched(inventory, cluster, cluster)),
+                        List.of(new ClusterPorts(inventory, cluster, cluster)),
                         Runbooks.all(),
                         ApprovalPolicy.defaults(),
                         people,

@@ -9,9 +9,9 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.TextEscaper;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.OwnTimeEtcd;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.planning.PlanFactory;
@@ -45,7 +45,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
     /// `state` leaves out values that change in normal operation.
-    private record Told(Watched cluster, ClusterState seen, Report report) {
+    private record Told(ClusterPorts cluster, ClusterState seen, Report report) {
         String state() {
             return report.findings().stream()
                             .map(finding ->
@@ -90,7 +90,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
             return tell(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactedEtcd(new OwnTimeEtcd(etcd, clock), new Redaction()),
+                    new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), new Redaction()),
                     new NoHosts(clock))));
         }
     }
@@ -128,9 +128,9 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         }
     }
 
-    private List<Told> look(Observer observer, List<Watched> clusters) throws InterruptedException {
+    private List<Told> look(Observer observer, List<ClusterPorts> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
-            return BatchRunner.each(clusters, cluster -> {
+            return BatchRunner.map(clusters, cluster -> {
                 var seen = observer.observe(
                         cluster, new Purpose.Answer(List.of(), UnaryOperator.identity()), question.details());
                 return new Told(
@@ -149,7 +149,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         if (call.watch()) {
             return all;
         }
-        var later = BatchRunner.each(all, told -> {
+        var later = BatchRunner.map(all, told -> {
             if (!told.report().moreFollows()) {
                 return told;
             }
@@ -168,7 +168,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         return later;
     }
 
-    private Planner planner(Watched cluster) {
+    private Planner planner(ClusterPorts cluster) {
         var planner = new PlanFactory(Runbooks.all()).forAnswer(cluster, clock, question);
         return call.watch() ? planner.withoutReading() : planner;
     }

@@ -3,7 +3,7 @@ package dev.quorate.deploy.provision;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Purpose;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.ConnectedCluster;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.List;
 /// - `deadline`: per endpoint, enforced by the port
 public record ClusterLook(Clock clock, Duration deadline) {
     public ClusterState at(ConnectedCluster connected) throws InterruptedException {
-        var cluster = new Watched(connected.inventory(), connected.etcd(), connected.hosts());
+        var cluster = new ClusterPorts(connected.inventory(), connected.etcd(), connected.hosts());
         return new Observer(clock).observe(cluster, new Purpose.ConnectionTest(deadline));
     }
 

@@ -9,7 +9,7 @@ import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.incident.Incident;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.network.ConnectionBlocked;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
@@ -290,10 +290,10 @@ final class Bot {
         return parked;
     }
 
-    private Watched watched(Access access, ClusterSettings cluster) {
+    private ClusterPorts watched(Access access, ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
-        return Watched.of(
+        return ClusterPorts.of(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), this::mayAct),
                 new LeaderOnlyHosts(ports.hosts(), this::mayAct),

@@ -2,7 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.backup.ProgramDrill;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.snapshot.SnapshotPorts;
 import dev.quorate.core.snapshot.SnapshotScheduler;
@@ -34,7 +34,11 @@ final class SnapshotThread implements AutoCloseable {
             Thread.ofPlatform().daemon().name("snapshots").factory());
 
     SnapshotThread(
-            Configuration configuration, List<Watched> clusters, Engine engine, BooleanSupplier leads, Clock clock) {
+            Configuration configuration,
+            List<ClusterPorts> clusters,
+            Engine engine,
+            BooleanSupplier leads,
+            Clock clock) {
         this.clock = clock;
         wirings = configuration.clusters().stream()
                 .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))

@@ -10,7 +10,7 @@ import dev.quorate.core.incident.IncidentEvent;
 import dev.quorate.core.incident.Urgency;
 import dev.quorate.core.network.ConnectionBlocked;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.IncidentJournal;
@@ -121,10 +121,10 @@ final class StorelessWatch implements AutoCloseable {
         engine.watch().start();
     }
 
-    private Watched readOnly(ClusterSettings cluster) {
+    private ClusterPorts readOnly(ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
-        return Watched.of(
+        return ClusterPorts.of(
                 cluster.inventory(),
                 new LeaderOnlyEtcd(ports.etcd(), () -> false),
                 new LeaderOnlyHosts(ports.hosts(), () -> false),

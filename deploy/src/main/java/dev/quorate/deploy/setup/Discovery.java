@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.observe.OwnTimeEtcd;
+import dev.quorate.core.observe.access.StallAwareEtcdPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Tunnel;
 import dev.quorate.deploy.ansible.AnsibleInventory;
@@ -143,7 +143,8 @@ public final class Discovery {
     private EndpointView look(Url url, EtcdAccess access) {
         try (var _ = dialog.waiting("asking " + url);
                 var etcd = new EtcdByGeneration(access, clock)) {
-            return new OwnTimeEtcd(etcd, clock).observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
+            return new StallAwareEtcdPort(etcd, clock)
+                    .observe(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }
     }
 

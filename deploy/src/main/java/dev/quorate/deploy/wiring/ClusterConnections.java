@@ -1,8 +1,8 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.observe.OwnTimeEtcd;
-import dev.quorate.core.observe.OwnTimeHosts;
+import dev.quorate.core.observe.access.StallAwareEtcdPort;
+import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
@@ -30,8 +30,8 @@ public final class ClusterConnections implements AutoCloseable {
                     ssh.ifPresent(hosts::add);
                     return new ConnectedCluster(
                             cluster.inventory(),
-                            new RedactedEtcd(new OwnTimeEtcd(etcd, clock), wiring.redaction()),
-                            ssh.isPresent() ? new OwnTimeHosts(ssh.get(), clock) : new NoHosts(clock));
+                            new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), wiring.redaction()),
+                            ssh.isPresent() ? new StallAwareHostPort(ssh.get(), clock) : new NoHosts(clock));
                 })
                 .toList();
     }

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.observe.OwnTimeEtcd;
-import dev.quorate.core.observe.OwnTimeHosts;
+import dev.quorate.core.observe.access.StallAwareEtcdPort;
+import dev.quorate.core.observe.access.StallAwareHostPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Tunnel;
 import dev.quorate.core.redaction.Redaction;
@@ -47,10 +47,10 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
     @Override
     public Access.Ports into(ClusterSettings cluster) {
         var etcd = etcd(cluster);
-        var redacted = new RedactedEtcd(new OwnTimeEtcd(etcd, clock), redaction);
+        var redacted = new RedactedEtcd(new StallAwareEtcdPort(etcd, clock), redaction);
         return cluster.ssh()
                 .map(ssh -> hosts(cluster, ssh))
-                .map(hosts -> new Access.Ports(redacted, new OwnTimeHosts(hosts, clock), List.of(etcd, hosts)))
+                .map(hosts -> new Access.Ports(redacted, new StallAwareHostPort(hosts, clock), List.of(etcd, hosts)))
                 .orElseGet(() -> new Access.Ports(redacted, new NoHosts(clock), List.of(etcd)));
     }
 

@@ -3,7 +3,7 @@ package dev.quorate.deploy.forgery;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -76,8 +76,8 @@ public final class Scene implements AutoCloseable {
         return cluster;
     }
 
-    private static Watched watched(HeldCluster held, List<String> rooms) {
-        return new Watched(held.cluster().inventory(rooms), held, held);
+    private static ClusterPorts watched(HeldCluster held, List<String> rooms) {
+        return new ClusterPorts(held.cluster().inventory(rooms), held, held);
     }
 
     public Engine engine() {

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.chat.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -79,8 +79,8 @@ final class BotWithBothChats implements AutoCloseable {
         start();
     }
 
-    private static Watched watched(BusyCluster cluster) {
-        return new Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
+    private static ClusterPorts watched(BusyCluster cluster) {
+        return new ClusterPorts(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
     }
 
     private void fill(List<Incident> incidents) {

@@ -2,7 +2,7 @@ package dev.quorate.deploy.kept;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
@@ -57,8 +57,8 @@ public final class KeptCluster {
         return cluster;
     }
 
-    public Watched watched(List<String> rooms) {
-        return new Watched(cluster.inventory(rooms), ports(), ports());
+    public ClusterPorts watched(List<String> rooms) {
+        return new ClusterPorts(cluster.inventory(rooms), ports(), ports());
     }
 
     public Ports ports() {

@@ -8,7 +8,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.observe.Checkups;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Entrance;
@@ -161,8 +161,8 @@ final class PageStage implements Board, AutoCloseable {
         return held(name).cluster();
     }
 
-    private Watched watched(String name) {
-        return new Watched(Objects.requireNonNull(inventories.get(name)), held(name), held(name));
+    private ClusterPorts watched(String name) {
+        return new ClusterPorts(Objects.requireNonNull(inventories.get(name)), held(name), held(name));
     }
 
     /// Puts the cluster on the board as it is now.

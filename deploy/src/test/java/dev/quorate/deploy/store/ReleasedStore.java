@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -105,7 +105,7 @@ final class ReleasedStore {
 
     static Engine served(String release, Path folder, SqlJournal journal, WatchSettings watch, Clock clock)
             throws IOException {
-        var watched = new ArrayList<Watched>();
+        var watched = new ArrayList<ClusterPorts>();
         for (var name : CLUSTERS) {
             watched.add(watched(release, folder, name, clock));
         }
@@ -134,7 +134,7 @@ final class ReleasedStore {
         }
     }
 
-    private static Watched watched(String release, Path folder, String name, Clock clock) throws IOException {
+    private static ClusterPorts watched(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
         var cluster = KeptCluster.ofThree(world, name, clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");

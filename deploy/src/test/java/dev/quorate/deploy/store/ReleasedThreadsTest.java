@@ -16,7 +16,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -172,7 +172,7 @@ final class ReleasedThreadsTest {
                 .build();
     }
 
-    private Watched watched(String name) throws IOException {
+    private ClusterPorts watched(String name) throws IOException {
         var cluster = KeptCluster.ofThree(unpacked(name + ".txt", name), name, clock);
         return cluster.watched(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD));
     }

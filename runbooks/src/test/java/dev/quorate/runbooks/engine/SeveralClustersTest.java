@@ -2,7 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.ScriptedChat;
@@ -29,8 +29,8 @@ final class SeveralClustersTest {
     private final ScriptedChat chat = bot.chat;
     private int heard;
 
-    private static Watched watched(SimulatedCluster cluster) {
-        return new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster);
+    private static ClusterPorts watched(SimulatedCluster cluster) {
+        return new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, cluster);
     }
 
     @BeforeEach

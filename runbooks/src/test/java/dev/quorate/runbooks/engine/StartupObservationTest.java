@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -38,7 +38,7 @@ final class StartupObservationTest {
         var together = new CyclicBarrier(4);
         var clusters = List.of("a", "b", "c", "d").stream()
                 .map(name -> new SimulatedCluster(new ClusterName(name), 1, clock))
-                .map(cluster -> new Watched(
+                .map(cluster -> new ClusterPorts(
                         cluster.inventory(List.of("console:ops")),
                         new Slow(cluster, view -> after(together, view)),
                         cluster))
@@ -62,7 +62,7 @@ final class StartupObservationTest {
                             view -> view instanceof EndpointView.Answered one && asked.add(one.endpoint())
                                     ? late(one)
                                     : view);
-                    return new Watched(cluster.inventory(List.of("console:ops")), cold, cluster);
+                    return new ClusterPorts(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
         try (var engine = RehearsalBot.builder(clock, new MemoryJournal().store())

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.HostCertificates;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
@@ -46,7 +46,7 @@ final class RenewalRunTest {
                     was.id(),
                     was.manager(),
                     Optional.of("renew"));
-            return List.of(new Watched(inventory, entry.etcd(), new Hosts()));
+            return List.of(new ClusterPorts(inventory, entry.etcd(), new Hosts()));
         };
         bot.dieAndReturn();
     }

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -127,11 +127,13 @@ final class World {
                 .orElse(0);
     }
 
-    private Watched watchedBy(SimulatedProcess bot) {
+    private ClusterPorts watchedBy(SimulatedProcess bot) {
         var inventory = cluster.inventory(List.of("slack:C1", "discord:1"));
         var network = new FaultyNetwork(this, bot);
         var early = new EarlyNetwork(network);
-        return draw.triesHosts() ? new Watched(inventory, network, network) : new Watched(inventory, early, early);
+        return draw.triesHosts()
+                ? new ClusterPorts(inventory, network, network)
+                : new ClusterPorts(inventory, early, early);
     }
 
     private SimulatedProcess begun() {

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -38,9 +38,9 @@ public final class ByName {
     }
 
     /// The entry as a bot that has just started sees it.
-    public Watched before(Watched real) {
+    public ClusterPorts before(ClusterPorts real) {
         var dialed = new ConcurrentHashMap<Address, Address>();
-        return Watched.of(
+        return ClusterPorts.of(
                 inventory,
                 port(EtcdPort.class, real.etcd(), Map.of(), dialed),
                 port(HostPort.class, real.hosts(), dialed, dialed),

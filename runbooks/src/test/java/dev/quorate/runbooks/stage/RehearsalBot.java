@@ -12,7 +12,7 @@ import dev.quorate.core.engine.EngineParts;
 import dev.quorate.core.intake.RateLimit;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.ChatPort;
@@ -77,7 +77,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     public final Builder configuration;
 
     /// Makes the entries of the configuration from the cluster.
-    public Function<Watched, List<Watched>> entries = List::of;
+    public Function<ClusterPorts, List<ClusterPorts>> entries = List::of;
 
     public List<String> rooms = List.of(CONSOLE_ROOM);
     public Optional<Distribution> manager = Optional.empty();
@@ -137,7 +137,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
     public static final class Builder {
         private final Clock clock;
         private Store store;
-        private List<Watched> clusters = List.of();
+        private List<ClusterPorts> clusters = List.of();
         private List<Runbook> runbooks = Runbooks.all();
         private ApprovalPolicy policy = ApprovalPolicy.defaults();
         private People people = new Roster(Map.of(
@@ -161,7 +161,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
             return this;
         }
 
-        public Builder clusters(List<Watched> clusters) {
+        public Builder clusters(List<ClusterPorts> clusters) {
             this.clusters = clusters;
             return this;
         }
@@ -198,7 +198,7 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
 
         /// Sets the only cluster. `ports` are its etcd and its hosts.
         public <P extends EtcdPort & HostPort> Builder cluster(Inventory inventory, P ports) {
-            return clusters(List.of(new Watched(inventory, ports, ports)));
+            return clusters(List.of(new ClusterPorts(inventory, ports, ports)));
         }
 
         /// Sets one rule for every risk.
@@ -239,8 +239,8 @@ public sealed class RehearsalBot implements AutoCloseable permits OutboxBot, Thr
         return new Roster(people);
     }
 
-    public Watched watched() {
-        return new Watched(inventory(), interceptor, interceptor);
+    public ClusterPorts watched() {
+        return new ClusterPorts(inventory(), interceptor, interceptor);
     }
 
     /// Starts a new engine on the same audit record.

@@ -8,7 +8,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.ForwardingEtcd;
@@ -88,9 +88,9 @@ final class RunningWatchTest {
     }
 
     private Engine watchEvery(Duration every) {
-        var watched = new Watched(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
+        var clusterPorts = new ClusterPorts(cluster.inventory(List.of("console:ops")), new Ports(), new Ports());
         var engine = RehearsalBot.builder(clock, new MemoryJournal().store())
-                .clusters(List.of(watched))
+                .clusters(List.of(clusterPorts))
                 .onCall()
                 .watch(new WatchSettings(Map.of(PROD, Set.of()), false, every))
                 .build();

@@ -11,7 +11,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.SnapshotScheduleState;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.People;
@@ -176,7 +176,7 @@ final class SnapshotWatchTest {
         var notebook = new Notebook(new MemoryJournal().store().outbox());
         var people = new Roster(Map.of(new People.Account("unix", "alice"), new Person("alice", Set.of("oncall"))));
         return new Watch(
-                List.of(new Watched(cluster.inventory(List.of("console:ops")), cluster, hosts)),
+                List.of(new ClusterPorts(cluster.inventory(List.of("console:ops")), cluster, hosts)),
                 new WatchSettings(onCall, true, WatchSettings.EVERY),
                 new Surroundings(
                         seen -> seen,

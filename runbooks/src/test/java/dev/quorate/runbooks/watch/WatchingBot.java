@@ -6,7 +6,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.layout.WebPageAddress;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.access.ClusterPorts;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
@@ -72,8 +72,8 @@ final class WatchingBot implements AutoCloseable {
                 new People.Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                 new People.Account("unix", "dave"), new Person("dave", Set.of())));
         bot.entries = own -> sites.stream()
-                .map(site ->
-                        new Watched(site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
+                .map(site -> new ClusterPorts(
+                        site.cluster().inventory(own.inventory().rooms()), site.etcd(), site.hosts()))
                 .toList();
         bot.configuration
                 .store(new Store(

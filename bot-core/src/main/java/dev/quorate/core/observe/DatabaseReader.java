@@ -1,0 +1,156 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.MemberQuota;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.MetricsUrls;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.observe.access.ClusterReader;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Adds to an observation what compacting and defragmenting depend on. It needs no login on any host.
+record DatabaseReader(ClusterReader cluster) {
+    private static final Duration METRICS = Duration.ofSeconds(2);
+
+    private static final Duration COUNTING = Duration.ofSeconds(3);
+
+    /// Somebody who asks what fills the database waits for a snapshot of any size.
+    private static final Duration FOR_AN_ANSWER = Duration.ofMinutes(20);
+
+    /// A plan can do without. Writes may be refused while it is made, so it waits only for a database that is not far
+    /// beyond etcd's default quota.
+    private static final Duration FOR_A_PLAN = Duration.ofSeconds(40);
+
+    private static final long LARGEST_FOR_A_PLAN = 2560L << 20;
+
+    /// Adds the metrics, and what fills the database if that can be read while a plan is made.
+    ClusterState withUsageIfQuick(ClusterState seen) throws InterruptedException {
+        var sampled = withMetrics(seen);
+        return chooseUsageSource(sampled)
+                .filter(one -> one.fileBytes() <= LARGEST_FOR_A_PLAN)
+                .map(one -> withUsage(one, FOR_A_PLAN))
+                .orElse(sampled);
+    }
+
+    /// Adds the metrics of the members that answer, if some unit does not show its quota.
+    ClusterState withHiddenQuotas(ClusterState seen) {
+        if (!MemberQuota.isAnyUnknown(seen)) {
+            return seen;
+        }
+        var read = seen.answered().stream()
+                .filter(view -> isV3(view) && !view.status().learner())
+                .filter(view ->
+                        seen.exam().of(view.endpoint()).flatMap(Vitals::latest).isEmpty())
+                .map(view -> Map.entry(view.endpoint(), readVitals(view, seen)))
+                .toList();
+        return withVitals(seen, read);
+    }
+
+    /// While a member is down, only the cluster's version shows whether an upgrade is under way.
+    ClusterState withClusterVersion(ClusterState seen) {
+        var isWhole = seen.health() instanceof ClusterHealth.Clear health
+                && health.members().stream().allMatch(health::healthy);
+        return seen.answered().stream()
+                .filter(view -> !isWhole && isV3(view))
+                .max(Comparator.comparingLong(view -> view.status().appliedIndex()))
+                .map(view -> withVitals(seen, List.of(Map.entry(view.endpoint(), readVitals(view, seen)))))
+                .orElse(seen);
+    }
+
+    /// Adds what fills the database, unless a snapshot would be in the way of a run or a defragmentation.
+    ClusterState withUsage(ClusterState seen) throws InterruptedException {
+        var sampled = withMetrics(seen);
+        return chooseUsageSource(sampled)
+                .map(one -> withUsage(one, FOR_AN_ANSWER))
+                .orElse(sampled);
+    }
+
+    /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
+    ClusterState withKeyHistory(ClusterState seen) {
+        return seen.answered().stream()
+                .filter(view -> view.isServing() && isV3(view))
+                .min(Comparator.comparing(
+                        view -> view.status().memberId().equals(view.status().leader())))
+                .map(view -> withContents(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, COUNTING))
+                .orElse(seen);
+    }
+
+    ClusterState withMetrics(ClusterState seen) throws InterruptedException {
+        var read = BatchRunner.mapAtOnce(seen.endpoints(), view -> Map.entry(view.endpoint(), readVitals(view, seen)));
+        return withVitals(seen.with(seen.exam().managedBy(cluster.inventory().manager())), read);
+    }
+
+    private Vitals readVitals(EndpointView view, ClusterState seen) {
+        var url = view.endpoint();
+        var other = view instanceof EndpointView.Answered ? Vitals.Part.KUBERNETES : Vitals.Part.CONNECTION;
+        var fresh = cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS, other), METRICS);
+        var samples = fresh.samples().isEmpty() ? readMetricsUrls(url, seen) : fresh.samples();
+        return seen.exam()
+                .of(url)
+                .map(known -> known.clientPort() instanceof Contact.Untried ? known.completedBy(fresh) : known)
+                .orElse(fresh)
+                .sampled(samples)
+                .holding(knownContents(url, seen).completedBy(fresh.contents()));
+    }
+
+    private List<Metrics> readMetricsUrls(Url endpoint, ClusterState seen) {
+        return seen.unit(endpoint.address()).stream()
+                .flatMap(unit -> MetricsUrls.of(unit).reachedAt(endpoint.host()).stream())
+                .flatMap(url -> cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS), METRICS).samples().stream())
+                .toList();
+    }
+
+    /// Prefers a follower, because sending a snapshot puts load on the member.
+    private static Optional<MemberDatabase> chooseUsageSource(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                        && health.isAll(Generation.V3)
+                        && BlockedMember.endpoints(seen).isEmpty()
+                        && seen.exam()
+                                .underWay()
+                                .filter(run -> run.state() == OpenRun.State.RUNNING)
+                                .isEmpty()
+                ? MemberDatabase.ofVoters(seen, health).stream()
+                        .min(Comparator.comparing(one -> one.member().id().equals(health.leader())))
+                : Optional.empty();
+    }
+
+    private ClusterState withUsage(MemberDatabase source, Duration deadline) {
+        return withContents(source.seen(), source.endpoint(), Vitals.Part.USAGE, deadline);
+    }
+
+    private ClusterState withContents(ClusterState seen, Url endpoint, Vitals.Part part, Duration deadline) {
+        var read = cluster.etcd().vitals(endpoint, Set.of(part), deadline).contents();
+        var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
+        var completed = known.holding(known.contents().completedBy(read));
+        return read.equals(Contents.UNKNOWN) ? seen : withVitals(seen, List.of(Map.entry(endpoint, completed)));
+    }
+
+    private static boolean isV3(EndpointView.Answered view) {
+        return view.status().version().generation() == Generation.V3;
+    }
+
+    private static Contents knownContents(Url endpoint, ClusterState seen) {
+        return seen.exam().of(endpoint).map(Vitals::contents).orElse(Contents.UNKNOWN);
+    }
+
+    private static ClusterState withVitals(ClusterState seen, List<Map.Entry<Url, Vitals>> read) {
+        var all = new HashMap<>(seen.exam().endpoints());
+        read.forEach(one -> all.put(one.getKey(), one.getValue()));
+        return seen.with(seen.exam().withEndpoints(all));
+    }
+}

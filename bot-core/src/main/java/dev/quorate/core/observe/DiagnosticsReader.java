@@ -1,0 +1,59 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
+import java.util.concurrent.Executors;
+
+/// Adds to an observation what may explain a fault. Hosts, ports and endpoints are read side by side, because
+/// somebody waits.
+
+record DiagnosticsReader(ClusterReader cluster, Clock clock) {
+
+    interface ParallelRead {
+        ClusterState addTo(ClusterState seen) throws InterruptedException;
+    }
+
+    /// With `all`, members that seem healthy are read too. So they are if another runs and does not serve, since
+    /// the cause may lie with them. `meanwhile` adds to the same observation in parallel.
+    ClusterState addDiagnostics(ClusterState seen, boolean all, ParallelRead meanwhile) throws InterruptedException {
+        var alone = !all && !hasIsolatedMember(seen);
+        var well = seen.answered().stream()
+                .filter(view -> alone && view.isServing() && !(seen.health() instanceof ClusterHealth.Blind))
+                .map(view -> view.endpoint().address())
+                .toList();
+        var hosts = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> !well.contains(host))
+                .toList();
+        var endpoints = seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> !well.contains(url.address()))
+                .toList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var diagnostics = threads.submit(() -> new HostDiagnosticsReader(cluster, clock).read(hosts, seen));
+            var vitals = threads.submit(() -> new VitalsReader(cluster, clock).readVitals(endpoints, all, seen));
+            var ports = threads.submit(() ->
+                    new PeerPortProber(new PreflightRunner(cluster.etcd(), cluster.hosts())).findBlockedPorts(seen));
+            var read = meanwhile.addTo(seen);
+            return PeerPortProber.withBlockedPorts(read, BatchRunner.await(ports))
+                    .with(new Examination(
+                            BatchRunner.await(diagnostics),
+                            BatchRunner.await(vitals),
+                            seen.exam().runs()));
+        }
+    }
+
+    private static boolean hasIsolatedMember(ClusterState seen) {
+        return seen.endpoints().stream()
+                .filter(view -> !(view instanceof EndpointView.Answered answered
+                        && (answered.isServing() || answered.status().learner())))
+                .anyMatch(view -> seen.unit(view.endpoint().address())
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent());
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
+/// nothing while it hashes. If a compaction comes between them, all are asked again at once.
+record HashReader(EtcdReader etcd, Optional<HostReader> hosts, Clock clock) {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    /// The read rate of a slow disk.
+    private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
+
+    /// How often to ask a member that lags briefly, or members of etcd 2, which only hash their current state.
+    private static final int TRIES = 10;
+    private static final Duration BETWEEN = Duration.ofMillis(100);
+    private static final int AFTER_COMPACTION = 3;
+
+    HashReader(ClusterReader cluster, Clock clock) {
+        this(cluster.etcd(), Optional.of(cluster.hosts()), clock);
+    }
+
+    /// The same observation with the hashes, at the highest revision that any member had.
+    ClusterState addHashes(ClusterState first) throws InterruptedException {
+        var seen = new LaggingVoterReader(etcd).rereadLagging(first);
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return seen;
+        }
+        var members = MemberData.of(seen, health).stream()
+                .sorted(Comparator.comparing(
+                        (MemberData one) -> one.member().id().equals(health.leader())))
+                .toList();
+        return members.size() < 2 ? seen : seen.with(readHashes(seen, members));
+    }
+
+    private Map<MemberId, DataHash> readHashes(ClusterState seen, List<MemberData> members)
+            throws InterruptedException {
+        var furthest = MemberData.furthest(members).orElseThrow();
+        var groups = MemberData.groupByRevision(members);
+        if (groups.size() > 1) {
+            // Some members will never reach the highest revision, but may agree with each other.
+            var revisions = new HashMap<MemberData, Long>();
+            groups.forEach(group -> group.forEach(one ->
+                    revisions.put(one, MemberData.furthest(group).orElseThrow().revision())));
+            return readHashes(seen, members, one -> revisions.getOrDefault(one, one.revision()));
+        }
+        var hashes = readHashes(seen, members, _ -> furthest.revision());
+        for (var tries = 0; tries < AFTER_COMPACTION && wasCompacted(hashes); tries++) {
+            hashes = hashInParallel(members, readRevision(members.getLast()).orElse(furthest.revision()));
+        }
+        for (var tries = 1; tries < TRIES && hashedRevisions(hashes).size() > 1; tries++) {
+            var newest = hashedRevisions(hashes).last();
+            hashes = readHashes(seen, members, _ -> newest);
+        }
+        return hashes;
+    }
+
+    private Map<MemberId, DataHash> readHashes(
+            ClusterState seen, List<MemberData> members, ToLongFunction<MemberData> revision)
+            throws InterruptedException {
+        var hashes = new HashMap<MemberId, DataHash>();
+        for (var one : members) {
+            prefetchDatabase(seen, one);
+            hashes.put(one.member().id(), readHash(one, revision.applyAsLong(one)));
+        }
+        return hashes;
+    }
+
+    /// Checks whether a compaction has removed the revision, or has run between two members' turns.
+    private static boolean wasCompacted(Map<MemberId, DataHash> hashes) {
+        var compactions = hashes.values().stream()
+                .flatMap(hash ->
+                        hash instanceof DataHash.Hashed hashed ? Stream.of(hashed.compactRevision()) : Stream.empty())
+                .distinct();
+        return hashes.containsValue(new DataHash.Compacted()) || compactions.count() > 1;
+    }
+
+    /// Any later revision also includes the writes that the observation saw.
+    private Optional<Long> readRevision(MemberData one) {
+        return etcd.observe(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                ? Optional.of(current.revision())
+                : Optional.empty();
+    }
+
+    /// A hash that has begun is not disturbed by a compaction, so this works however often the cluster compacts.
+    private Map<MemberId, DataHash> hashInParallel(List<MemberData> members, long revision)
+            throws InterruptedException {
+        return BatchRunner.mapAtOnce(members, one -> Map.entry(one.member().id(), readHash(one, revision))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.
+    private void prefetchDatabase(ClusterState seen, MemberData one) {
+        var host = one.endpoint().address();
+        if (one.bytes() > EtcdReader.LARGE_BYTES) {
+            seen.data(host)
+                    .ifPresent(
+                            data -> hosts.ifPresent(reader -> reader.readAhead(host, data.path(), hashDeadline(one))));
+        }
+    }
+
+    private static Duration hashDeadline(MemberData one) {
+        return DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
+    }
+
+    private DataHash readHash(MemberData one, long revision) throws InterruptedException {
+        var deadline = hashDeadline(one);
+        var hash = etcd.hash(one.endpoint(), revision, deadline);
+        for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
+            clock.pause(BETWEEN);
+            hash = etcd.hash(one.endpoint(), revision, deadline);
+        }
+        return hash;
+    }
+
+    /// Members of etcd 2 hash what they have now, which may be more than was asked for.
+    private static SortedSet<Long> hashedRevisions(Map<MemberId, DataHash> hashes) {
+        return hashes.values().stream()
+                .filter(DataHash.Hashed.class::isInstance)
+                .map(hash -> ((DataHash.Hashed) hash).revision())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,51 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdReader;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/// Tells a voter that lags from one that lacks data. The endpoints are asked in parallel, so a lower revision may only
+/// be an earlier answer. Such a voter is asked again, after those that are ahead of it.
+record LaggingVoterReader(EtcdReader etcd) {
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    /// A member reports its log index before its linearizable read, so only its second answer is sure to have caught
+    /// up.
+    private static final int ASKS = 2;
+
+    ClusterState rereadLagging(ClusterState first) {
+        var seen = first;
+        for (var voter : healthyVoters(first)) {
+            for (var asks = 0; asks < ASKS && mayOnlyLag(voter.endpoint(), seen); asks++) {
+                var again = seen.with(seen.endpoints().stream()
+                        .map(view -> view.endpoint().equals(voter.endpoint())
+                                ? etcd.observe(view.endpoint(), DEADLINE)
+                                : view)
+                        .toList());
+                seen = healthyVoters(again).size() == healthyVoters(seen).size() ? again : seen;
+            }
+        }
+        return seen;
+    }
+
+    private static boolean mayOnlyLag(Url endpoint, ClusterState seen) {
+        var all = healthyVoters(seen);
+        return all.stream()
+                .filter(one -> one.endpoint().equals(endpoint))
+                .anyMatch(one -> all.stream().anyMatch(other -> one.later() < other.revision() && !one.lacks(other)));
+    }
+
+    /// The healthy ones, the highest revision first.
+    private static List<MemberData> healthyVoters(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? MemberData.of(seen, health).stream()
+                        .sorted(Comparator.comparingLong(MemberData::revision).reversed())
+                        .toList()
+                : List.of();
+    }
+}

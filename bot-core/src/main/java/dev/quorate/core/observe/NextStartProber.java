@@ -1,0 +1,229 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.start.StaleMembers;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.plan.StartNeeds;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/// Examines all members, and meanwhile tries on their hosts what the next start would read.
+record NextStartProber(ClusterReader cluster, Clock clock) {
+    /// Somebody waits for the answer to a question.
+    private static final Duration BRIEFLY = Duration.ofSeconds(3);
+    private static final Duration LATER = Duration.ofSeconds(8);
+
+    /// Enough to start a container.
+    private static final Duration FOR_A_PLAN = Duration.ofSeconds(20);
+    /// A larger database takes too long to read while somebody waits for a plan.
+    private static final long MOST_BYTES = 512L << 20;
+
+    ClusterState probeForAnswer(ClusterState seen, DiagnosticsReader.ParallelRead meanwhile)
+            throws InterruptedException {
+        return probeKeyPairs(diagnoseAndProbe(seen, runningHosts(seen), false, meanwhile), BRIEFLY);
+    }
+
+    /// For the second answer to a question: tries again, and for longer, where a host was too slow for the first.
+    ClusterState probeSlowHosts(ClusterState first) throws InterruptedException {
+        var hosts = runningHosts(first).stream()
+                .filter(host -> first.exam()
+                        .of(host)
+                        .filter(diagnostics -> diagnostics
+                                .nextStart()
+                                .filter(check -> check.untried().isEmpty())
+                                .isEmpty())
+                        .isPresent())
+                .toList();
+        var checks = new ConcurrentHashMap<Address, StartTrial>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ = Observer.all(hosts.stream()
+                    .map(host -> threads.submit(
+                            () -> probeHost(host, first, false, LATER).map(found -> checks.put(host, found))))
+                    .toList());
+        }
+        return withResults(first, Map.of(), checks);
+    }
+
+    /// With a focus, only that host is tried. Once it is stopped there is nothing left to ask.
+    ClusterState probeBeforeStop(ClusterState seen, Optional<HostFocus> focus, DiagnosticsReader.ParallelRead meanwhile)
+            throws InterruptedException {
+        var hosts = runningHosts(seen).stream()
+                .filter(host -> focus.map(HostFocus::address).orElse(host).equals(host))
+                .toList();
+        if (focus.isPresent()) {
+            return hosts.isEmpty() ? seen : diagnoseAndProbe(seen, hosts, true, meanwhile);
+        }
+        var tried = probeKeyPairs(diagnoseAndProbe(seen, hosts, true, meanwhile), FOR_A_PLAN);
+        var lists = new HashMap<Address, StartTrial>();
+        hosts.forEach(host -> checkStoredMembers(host, seen).ifPresent(check -> lists.put(host, check)));
+        return withResults(tried, Map.of(), lists);
+    }
+
+    /// etcd reads its key at each handshake. With a wrong one it runs on, and only somebody new finds it down.
+    private ClusterState probeKeyPairs(ClusterState seen, Duration deadline) {
+        var checks = new HashMap<Address, StartTrial>();
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            if (view instanceof EndpointView.Silent silent
+                    && (silent.kind() == EndpointView.Silence.TLS || silent.kind() == EndpointView.Silence.OTHER)
+                    && seen.exam()
+                            .of(view.endpoint())
+                            .filter(vitals -> vitals.clientPort() instanceof Contact.Tls)
+                            .isEmpty()) {
+                var keys = seen.unit(host).filter(HostView.UnitFacts::running).stream()
+                        .flatMap(unit -> new StartNeeds(host, unit).all(false).stream())
+                        .filter(Probe.KeyPair.class::isInstance)
+                        .toList();
+                if (!keys.isEmpty()) {
+                    checks.put(host, StartNeeds.judge(keys, cluster.hosts().probe(host, keys, deadline)));
+                }
+            }
+        }
+        // What was found must not get lost with an examination that came too late.
+        var bare = new HashMap<Address, HostExam>();
+        checks.forEach((host, check) -> {
+            if (!check.lacks().isEmpty() && seen.exam().of(host).isEmpty()) {
+                bare.put(host, new HostExam(List.of()));
+            }
+        });
+        return withResults(seen, bare, checks);
+    }
+
+    private static List<Address> runningHosts(ClusterState seen) {
+        return seen.answered().stream()
+                .map(view -> view.endpoint().address())
+                .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
+                .distinct()
+                .toList();
+    }
+
+    private ClusterState diagnoseAndProbe(
+            ClusterState seen, List<Address> hosts, boolean isForPlan, DiagnosticsReader.ParallelRead meanwhile)
+            throws InterruptedException {
+        var checks = new ConcurrentHashMap<Address, StartTrial>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var probing = hosts.stream()
+                    .map(host -> threads.submit(() -> probeHost(host, seen, isForPlan, isForPlan ? FOR_A_PLAN : BRIEFLY)
+                            .map(found -> checks.put(host, found))))
+                    .toList();
+            var diagnosed = new DiagnosticsReader(cluster, clock).addDiagnostics(seen, true, meanwhile);
+            var _ = Observer.all(probing);
+            return withResults(diagnosed, isForPlan ? readLateHosts(diagnosed) : Map.of(), checks);
+        }
+    }
+
+    /// Gives more time to the hosts whose examination has none left. One without certificates can do without it.
+    private Map<Address, HostExam> readLateHosts(ClusterState seen) throws InterruptedException {
+        var hosts = runningHosts(seen).stream()
+                .filter(host -> seen.exam().of(host).isEmpty())
+                .toList();
+        var byHost = new HashMap<>(new HostDiagnosticsReader(cluster, clock).read(hosts, seen, FOR_A_PLAN));
+        hosts.stream()
+                .filter(host -> listProbes(host, seen, false).stream().noneMatch(Probe.KeyPair.class::isInstance))
+                .forEach(host -> byHost.putIfAbsent(host, new HostExam(List.of())));
+        return byHost;
+    }
+
+    /// Empty if the host did not answer.
+    private Optional<StartTrial> probeHost(Address host, ClusterState seen, boolean mayRunImage, Duration deadline) {
+        var probes = listProbes(host, seen, mayRunImage);
+        var results = probes.isEmpty()
+                ? Map.<Probe, Probe.Result>of()
+                : cluster.hosts().probe(host, probes, deadline);
+        var check = StartNeeds.judge(probes, results);
+        return check.lacks().isEmpty() && results.values().stream().anyMatch(Probe.Result.Unreached.class::isInstance)
+                ? Optional.empty()
+                : Optional.of(check);
+    }
+
+    private static List<Probe> listProbes(Address host, ClusterState seen, boolean mayRunImage) {
+        var probes = new ArrayList<>(new StartNeeds(host, seen.unit(host).orElseThrow()).all(mayRunImage));
+        if (findUpgradeTo36(host, seen).isPresent()) {
+            seen.data(host).ifPresent(data -> probes.add(new Probe.WithoutV2(host, data.path())));
+        }
+        return probes;
+    }
+
+    private static Optional<Member> findUpgradeTo36(Address host, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? health.members().stream()
+                        .filter(member -> member.isAt(host))
+                        .filter(member -> VersionStep.of(seen, member, host)
+                                .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR
+                                        && step.to().minor() == 6)
+                                .isPresent())
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static ClusterState withResults(
+            ClusterState seen, Map<Address, HostExam> late, Map<Address, StartTrial> checks) {
+        var diagnostics = seen.exam();
+        var hosts = new HashMap<>(diagnostics.hosts());
+        hosts.putAll(late);
+        checks.forEach((host, check) -> hosts.computeIfPresent(
+                host, (_, known) -> known.with(known.nextStart().map(check::and).orElse(check))));
+        return seen.with(new Examination(hosts, diagnostics.endpoints(), diagnostics.runs(), diagnostics.past()));
+    }
+
+    /// etcd 3.6 takes the members from its database, where 3.5 only wrote them.
+    private Optional<StartTrial> checkStoredMembers(Address host, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.empty();
+        }
+        return findUpgradeTo36(host, seen)
+                .flatMap(member -> seen.answeringAs(member.id()).stream().findFirst())
+                .map(view -> view.status().dbBytes() > MOST_BYTES
+                        ? new StoredMembers.Unread("it is too large to read now")
+                        : cluster.etcd().members(view.endpoint(), UpgradeInspector.readDeadline(view)))
+                .map(stored -> compareMembers(host, stored, health));
+    }
+
+    private static StartTrial compareMembers(Address host, StoredMembers stored, ClusterHealth.Clear health) {
+        return switch (stored) {
+            case StoredMembers.Unread(var why) ->
+                new StartTrial(
+                        List.of(),
+                        List.of("I did not read the members in the database of " + host + " (" + why
+                                + "). Ask `check upgrade 3.6` before you approve."));
+            case StoredMembers.Listed(var records) -> {
+                var stale = StaleMembers.of(records, health);
+                yield new StartTrial(
+                        Stream.concat(
+                                        stale.learners().stream().map(voter -> voter.where() + " as a learner"),
+                                        stale.removed().stream()
+                                                .map(one -> "the removed member "
+                                                        + one.id().hex()))
+                                .map(what -> new StartTrial.Lack(
+                                        StartTrial.Kind.VERSION,
+                                        "its database still lists " + what + ", and etcd 3.6 trusts the database",
+                                        "Install the newest 3.5 on every member instead, and ask "
+                                                + BotCommand.RESTART_MEMBERS + "." + " Then ask `check upgrade 3.6`."))
+                                .toList(),
+                        List.of());
+            }
+        };
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Searches for a stopped member's last write in the Raft logs of the healthy voters. Unlike a question about a key,
+/// this finds another history after a compaction too, and for a key that both have written at the same revision.
+///
+/// An equal entry proves nothing. Where rolled-back members use a term again, Raft takes the two logs for one and goes
+/// on replicating, although earlier entries differ.
+record RaftLogComparer(HostReader hosts) {
+    private static final Duration READING = Duration.ofSeconds(10);
+
+    /// A second voter is asked because the first may have joined later, or have been sent a snapshot.
+    private static final int MOST_ASKED = 2;
+
+    /// Returns the data with what the logs say of it. Its `shared` is the answer about its newest key so far.
+    DataDirectory compareWithVoters(DataDirectory data, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health) || data.damaged() || !belongsTo(health.id(), data)) {
+            return data;
+        }
+        var database = data.database()
+                .map(stored -> stored.lastWrite()
+                        .filter(_ -> needsComparison(stored, health))
+                        .flatMap(entry -> findInVoterLogs(entry, seen, health))
+                        .filter(Shared.NO::equals)
+                        .map(stored::with)
+                        .orElse(stored));
+        return data.with(data.end(), database);
+    }
+
+    /// A copy that is ahead needs no comparison, and two histories hardly create the same key at the same revision.
+    private static boolean needsComparison(DatabaseEnd stored, ClusterHealth.Clear health) {
+        return stored.revision() <= health.revision()
+                && switch (stored.shared()) {
+                    case NO -> false;
+                    case UNKNOWN -> true;
+                    case YES -> stored.newest().filter(StoredChange::creation).isEmpty();
+                };
+    }
+
+    private Optional<Shared> findInVoterLogs(LogEntry entry, ClusterState seen, ClusterHealth.Clear health) {
+        var voters = health.healthyVoters().stream()
+                .flatMap(voter -> seen.answeringAs(voter.id()).stream())
+                .map(view -> view.endpoint().address())
+                .limit(MOST_ASKED)
+                .toList();
+        for (var host : voters) {
+            var answer = seen.data(host)
+                    .filter(data -> belongsTo(health.id(), data))
+                    .map(data -> hosts.hasLogged(host, data.path(), entry, READING))
+                    .filter(shared -> shared != Shared.UNKNOWN);
+            if (answer.isPresent()) {
+                return answer;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A restore begins a new log, so only logs of one cluster id can be compared.
+    private static boolean belongsTo(ClusterId id, DataDirectory data) {
+        return data.wal().filter(log -> log.cluster().equals(id)).isPresent();
+    }
+}

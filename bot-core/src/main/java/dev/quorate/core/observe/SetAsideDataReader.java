@@ -1,0 +1,53 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Reads the revisions of the data directories that were set aside on the hosts. They may be the highest there are,
+/// and clients may have seen them.
+record SetAsideDataReader(HostReader hosts) {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
+    ClusterState addAll(ClusterState seen) throws InterruptedException {
+        var isNeeded = seen.health() instanceof ClusterHealth.Clear health
+                ? new Copies(seen, health).lost().isPresent()
+                : seen.health() instanceof ClusterHealth.NoQuorum;
+        return isNeeded
+                ? seen.beside(BatchRunner.map(seen.hosts(), host -> readCopies(host, seen.aside())).stream()
+                        .flatMap(List::stream)
+                        .toList())
+                : seen;
+    }
+
+    ClusterState addOne(Address host, String path, ClusterState seen) {
+
+        return seen.beside(Stream.concat(seen.aside().stream(), readCopy(host, path).stream())
+                .toList());
+    }
+
+    private List<AsideCopy> readCopies(HostView host, List<AsideCopy> known) {
+        return KeptCopies.pathsOn(host).stream()
+                .flatMap(path -> known.stream()
+                        .filter(copy -> copy.host().equals(host.address())
+                                && copy.path().equals(path))
+                        .findFirst()
+                        .or(() -> readCopy(host.address(), path))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<AsideCopy> readCopy(Address host, String path) {
+        return hosts.readSetAside(host, path, DEADLINE).map(stored -> new AsideCopy(host, path, stored.revision()));
+    }
+}

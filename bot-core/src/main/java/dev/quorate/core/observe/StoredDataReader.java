@@ -1,0 +1,178 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The
+/// order matters: files that are read after the cluster are ahead of it whenever a client writes.
+record StoredDataReader(ClusterReader cluster, Clock clock) {
+    private static final Duration READING = Duration.ofSeconds(10);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
+    /// that was committed before the first.
+    private static final int ASKS = 2;
+
+    /// Adds the stored data of all hosts to the observation.
+    ClusterState addAll(ClusterState seen) throws InterruptedException {
+        return addAll(seen, new LiveLogReader(cluster.hosts()));
+    }
+
+    /// Like `addAll`. Without a quorum it also tells where the logs of running members end, which decides an
+    /// election.
+    ClusterState addForElection(ClusterState seen) throws InterruptedException {
+        return addAll(seen, new LiveLogReader(cluster.hosts(), true));
+    }
+
+    /// Like `addForElection`, for an observation that may have the databases of running members without their logs.
+    ClusterState rereadForElection(ClusterState seen) throws InterruptedException {
+        var unread = seen;
+        for (var host : seen.hosts()) {
+            unread = updateData(
+                    unread,
+                    host.address(),
+                    data -> data.end().isEmpty() && !data.damaged() ? data.with(Optional.empty()) : data);
+        }
+        return addForElection(unread);
+    }
+
+    private ClusterState addAll(ClusterState seen, LiveLogReader running) throws InterruptedException {
+        var read = running.addAll(new StoppedLogReader(cluster.hosts()).addAll(seen));
+        var hosts = read.hosts().stream().map(HostView::address).toList();
+        var compared = compareWithCluster(hosts, read);
+        return compared.beside(compared.hosts().stream()
+                .flatMap(host -> findStrandedCopies(host, compared))
+                .toList());
+    }
+
+    /// Reads what undone lone starts have left on this host, and keeps what may hold writes of its own.
+    private Stream<AsideCopy> findStrandedCopies(HostView host, ClusterState seen) {
+        var own = host.data().flatMap(DataDirectory::database);
+        return KeptCopies.pathsOn(host).stream()
+                .filter(path -> path.endsWith(KeptCopies.LONE))
+                .flatMap(path -> {
+                    var stored = cluster.hosts().readSetAside(host.address(), path, READING);
+                    var isSafe = stored.filter(
+                                    copy -> isRedundant(copy, own, seen) || isServedOn(host.address(), copy, seen))
+                            .isPresent();
+                    long revision = stored.map(DatabaseEnd::revision).orElse(0L);
+                    return isSafe ? Stream.empty() : Stream.of(new AsideCopy(host.address(), path, revision, true));
+                });
+    }
+
+    private boolean isRedundant(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
+        return copy.revision() <= 1
+                || own.filter(used -> used.revision() == copy.revision()
+                                && used.newest().equals(copy.newest()))
+                        .isPresent()
+                || compareWithCluster(copy, seen).shared() == Shared.YES;
+    }
+
+    /// In a split there is no one cluster to ask, but the host's own side may have the copy's last write.
+    private boolean isServedOn(Address host, DatabaseEnd copy, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Blind
+                && seen.answered().stream()
+                        .filter(view -> view.endpoint().address().equals(host) && view.isServing())
+                        .anyMatch(view -> copy.newest()
+                                .filter(newest -> cluster.etcd().has(newest, view.endpoint(), DEADLINE) == Shared.YES)
+                                .isPresent());
+    }
+
+    /// Adds the stored data of one host to the observation.
+    ClusterState addHost(Address host, ClusterState seen) {
+        return compareWithCluster(
+                List.of(host),
+                new LiveLogReader(cluster.hosts())
+                        .addHost(host, new StoppedLogReader(cluster.hosts()).addHost(host, seen)));
+    }
+
+    private ClusterState compareWithCluster(List<Address> hosts, ClusterState read) {
+        var seen = read;
+        for (var host : hosts) {
+            seen = withReadTime(host, seen);
+        }
+        for (var asks = 0; asks < ASKS && seemsBehind(seen); asks++) {
+            seen = rereadEndpoints(seen);
+        }
+        var asked = seen;
+        for (var host : hosts) {
+            seen = updateData(seen, host, data -> compareWithCluster(data, asked));
+        }
+        return seen;
+    }
+
+    /// The view of a host whose files were read is as young as that reading.
+    private ClusterState withReadTime(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                        && facts.data()
+                                .filter(data -> data.end().isPresent()
+                                        || data.database().isPresent())
+                                .isPresent()
+                ? seen.with(new HostView.Reached(
+                        host, new Evidence(clock.now(), evidence.source(), evidence.took()), facts))
+                : seen;
+    }
+
+    private static boolean seemsBehind(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).seemsBehind();
+    }
+
+    /// Asks only the members that had a current answer, so that a silent one costs no second deadline. If the answers
+    /// are not clear, the old ones stay, and their age keeps them from being compared.
+    private ClusterState rereadEndpoints(ClusterState seen) {
+        var again = seen.with(seen.endpoints().stream()
+                        .map(view -> isCurrent(view) ? cluster.etcd().observe(view.endpoint(), DEADLINE) : view)
+                        .toList())
+                .with(seen.before());
+        return again.health() instanceof ClusterHealth.Clear ? again : seen;
+    }
+
+    private static boolean isCurrent(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.isServing();
+    }
+
+    private DataDirectory compareWithCluster(DataDirectory data, ClusterState seen) {
+        var database = data.database().map(stored -> compareWithCluster(stored, seen));
+        return data.damaged()
+                ? data.damaged(database)
+                : new RaftLogComparer(cluster.hosts()).compareWithVoters(data.with(data.end(), database), seen);
+    }
+
+    /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
+    private DatabaseEnd compareWithCluster(DatabaseEnd stored, ClusterState seen) {
+        return stored.newest()
+                .filter(newest ->
+                        seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())
+                .flatMap(newest -> seen.answered().stream()
+                        .filter(EndpointView.Answered::isServing)
+                        .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
+                        .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE))))
+                .orElse(stored);
+    }
+
+    static ClusterState updateData(ClusterState seen, Address host, UnaryOperator<DataDirectory> change) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                ? facts.data()
+                        .map(data -> seen.with(new HostView.Reached(host, evidence, facts.with(change.apply(data)))))
+                        .orElse(seen)
+                : seen;
+    }
+}

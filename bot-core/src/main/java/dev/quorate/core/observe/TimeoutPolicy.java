@@ -1,0 +1,196 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.access.ClusterReader;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+
+/// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
+/// none: the member may have stalled for a moment. So only a second one counts. The ports see to it that a timeout is
+/// not due to the bot's own lack of CPU; see `StallAwareDeadline`.
+record TimeoutPolicy(ClusterReader cluster, Clock clock, Mode mode, ExecutorService threads) {
+
+    enum Mode {
+        /// A plan or a step rests on the observation.
+        DECISION,
+        /// Somebody waits for an answer, and nothing is changed. If etcd and SSH are both silent, those two timeouts
+        /// count as the first and the second.
+        ANSWER
+    }
+
+    static final Duration ENDPOINT = Duration.ofSeconds(2);
+    static final Duration HOST = Duration.ofSeconds(5);
+    /// The second try for an ANSWER, where no login tells whether the host lives.
+    private static final Duration ONCE_MORE = Duration.ofMillis(600);
+
+    private static final Duration AT_LAST = Duration.ofSeconds(6);
+    /// For what is known to be silent. It leaves time to post a plan within two seconds.
+    private static final Duration BRIEFLY = Duration.ofMillis(1500);
+
+    private static final Set<HostView.Obstacle> AWAY = Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE);
+    private static final Set<EndpointView.Silence> NO_LIFE =
+            Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
+
+    /// If one endpoint is late, all are asked again, so that the views are of one moment.
+    List<EndpointView> readEndpoints(List<Url> endpoints, List<HostRead> reads) throws InterruptedException {
+        var known = cluster.silences().endpoints;
+        var first = readOnce(endpoints, ENDPOINT);
+        var doubtful = first.stream()
+                .filter(view -> isLate(view, first) && !known.contains(view.endpoint(), clock.elapsed()))
+                .map(EndpointView::endpoint)
+                .toList();
+        var asked = first.stream()
+                .filter(view ->
+                        !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TUNNEL))
+                .map(EndpointView::endpoint)
+                .toList();
+        var again = secondDeadline(doubtful, asked, reads);
+        var views = again.isZero() ? first : pickBetterViews(first, readOnce(endpoints, again));
+        // If all are late, the cause may well be the bot's: it has just started, or its network is down.
+        var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
+        for (var view : views) {
+            if (!isLate(view, views)) {
+                known.remove(view.endpoint());
+            } else if (anyInTime && doubtful.contains(view.endpoint())) {
+                known.add(view.endpoint(), clock.elapsed());
+            }
+        }
+        return views;
+    }
+
+    /// Returns zero if there is no second try. If all are late, the bot itself may have stalled.
+    private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<HostRead> reads)
+            throws InterruptedException {
+        if (doubtful.isEmpty() || mode == Mode.DECISION || doubtful.size() == all.size()) {
+            return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
+        }
+        var hosts = BatchRunner.awaitAll(reads.stream()
+                .filter(read -> doubtful.stream().anyMatch(url -> url.address().equals(read.host())))
+                .map(HostRead::view)
+                .toList());
+        if (hosts.stream().anyMatch(host -> host.seen().isPresent())) {
+            return ENDPOINT;
+        }
+        return hosts.size() == doubtful.size() && hosts.stream().allMatch(TimeoutPolicy::isUnreachable)
+                ? Duration.ZERO
+                : ONCE_MORE;
+    }
+
+    /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
+    boolean retrySlowEndpoints(List<Url> endpoints) throws InterruptedException {
+        var answering = BatchRunner.mapAtOnce(
+                        endpoints, endpoint -> cluster.etcd().observe(endpoint, AT_LAST))
+                .stream()
+                .filter(EndpointView.Answered.class::isInstance)
+                .toList();
+        answering.forEach(view -> {
+            cluster.silences().endpoints.remove(view.endpoint());
+            cluster.silences().slow.add(view.endpoint(), clock.elapsed());
+        });
+        return !answering.isEmpty();
+    }
+
+    private List<EndpointView> readOnce(List<Url> endpoints, Duration full) throws InterruptedException {
+        var asked = new ArrayList<Future<EndpointView>>();
+        for (var endpoint : endpoints) {
+            var isKnown = cluster.silences().endpoints.contains(endpoint, clock.elapsed());
+            var deadline = isKnown && BRIEFLY.compareTo(full) < 0 ? BRIEFLY : full;
+            var isSlow = !isKnown && cluster.silences().slow.contains(endpoint, clock.elapsed());
+            asked.add(threads.submit(() -> cluster.etcd().observe(endpoint, isSlow ? AT_LAST : deadline)));
+        }
+        var views = BatchRunner.awaitAll(asked);
+        views.stream()
+                .filter(view -> hasQuorumRead(view) && view.evidence().took().compareTo(ENDPOINT) > 0)
+                .forEach(view -> cluster.silences().slow.add(view.endpoint(), clock.elapsed()));
+        return views;
+    }
+
+    /// An endpoint that is late only at the second try keeps its first answer.
+    private static List<EndpointView> pickBetterViews(List<EndpointView> first, List<EndpointView> second) {
+        var views = new ArrayList<EndpointView>();
+        for (var index = 0; index < first.size(); index++) {
+            var onlyNow = isLate(second.get(index), second) && !isLate(first.get(index), first);
+            views.add((onlyNow ? first : second).get(index));
+        }
+        return views;
+    }
+
+    /// A voter is late too if it has a leader and does not read, while another one proves that there is a quorum.
+    private static boolean isLate(EndpointView view, List<EndpointView> all) {
+        return switch (view) {
+            case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
+            case EndpointView.Answered answered ->
+                !answered.status().learner()
+                        && !answered.status().leader().equals(MemberId.NOBODY)
+                        && !hasQuorumRead(answered)
+                        && all.stream().anyMatch(TimeoutPolicy::hasQuorumRead);
+        };
+    }
+
+    private static boolean hasQuorumRead(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.isServing();
+    }
+
+    /// The read of a host, which is under way while the endpoints are asked.
+    record HostRead(Address host, Optional<HostFocus> focus, boolean brief, Future<HostView> view) {}
+
+    HostRead startHostRead(Address host, Optional<HostFocus> focus) {
+        var brief = cluster.silences().hosts.contains(host, clock.elapsed());
+        var deadline = brief ? BRIEFLY : mode == Mode.ANSWER ? ENDPOINT : HOST;
+        return new HostRead(
+                host, focus, brief, threads.submit(() -> cluster.hosts().observe(host, focus, deadline)));
+    }
+
+    /// Waits for the hosts. One that was not reached in time, although its endpoint shows life, is read again.
+    List<HostView> awaitHosts(List<HostRead> reads, List<EndpointView> endpoints) throws InterruptedException {
+        return BatchRunner.mapAtOnce(reads, read -> awaitHost(read, endpoints));
+    }
+
+    private HostView awaitHost(HostRead read, List<EndpointView> endpoints) throws InterruptedException {
+        var host = read.host();
+        var known = cluster.silences();
+        var view = BatchRunner.await(read.view());
+        if (!isUnreachable(view)) {
+            known.hosts.remove(host);
+            known.logins.remove(host);
+            return view;
+        }
+        if (isSilent(host, endpoints)) {
+            if (!read.brief() && endpoints.stream().anyMatch(one -> !isLate(one, endpoints))) {
+                known.hosts.add(host, clock.elapsed());
+            }
+            return view;
+        }
+        known.hosts.remove(host);
+        if (!read.brief() && known.logins.contains(host, clock.elapsed())) {
+            return view;
+        }
+        var second = cluster.hosts().observe(host, read.focus(), HOST);
+        if (isUnreachable(second)) {
+            known.logins.add(host, clock.elapsed());
+        }
+        return second;
+    }
+
+    static boolean isUnreachable(HostView view) {
+        return view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
+    }
+
+    private static boolean isSilent(Address host, List<EndpointView> endpoints) {
+        return endpoints.stream()
+                .anyMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && NO_LIFE.contains(silent.kind()));
+    }
+}

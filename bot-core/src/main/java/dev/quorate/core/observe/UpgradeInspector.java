@@ -1,0 +1,49 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.upgrade.Answer;
+import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.upgrade.UpgradeCheck;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Determines whether an upgrade will work. If the members' databases matter, they are requested
+/// one at a time, because each member must read its whole database for that.
+public record UpgradeInspector(EtcdReader etcd) {
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
+    /// The transfer rate of a slow connection.
+    private static final long BYTES_A_SECOND = 4 << 20;
+
+    /// Above this size people are told that reading takes a while.
+    private static final long MUCH = 512L << 20;
+
+    /// - `waitNotice`: receives a sentence for the user if the answer will take a while
+    public Answer checkUpgrade(ClusterState seen, Release to, Consumer<String> waitNotice) {
+        var read = UpgradeCheck.toRead(seen, to).stream()
+                .flatMap(member -> seen.answeringAs(member.id()).stream())
+                .toList();
+        var bytes = read.stream().mapToLong(view -> view.status().dbBytes()).sum();
+        if (bytes > MUCH) {
+            waitNotice.accept("I am reading the member lists from " + read.size() + " databases (" + (bytes >> 20)
+                    + " MiB). That may take minutes.");
+        }
+        return new UpgradeCheck(seen, to, readStoredMembers(read)).answer();
+    }
+
+    static Duration readDeadline(EndpointView.Answered view) {
+        return DEADLINE.plusSeconds(view.status().dbBytes() / BYTES_A_SECOND);
+    }
+
+    private Map<MemberId, StoredMembers> readStoredMembers(List<EndpointView.Answered> views) {
+        var stored = new HashMap<MemberId, StoredMembers>();
+        views.forEach(view -> stored.put(view.status().memberId(), etcd.members(view.endpoint(), readDeadline(view))));
+        return stored;
+    }
+}

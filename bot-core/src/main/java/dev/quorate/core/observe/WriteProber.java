@@ -1,0 +1,45 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+
+/// Tries a write on each member that can read through a quorum. A member that accepts no write is unhealthy. This is
+/// the one observation that goes through etcd's log, so only a run has it.
+record WriteProber(EtcdPort etcd) {
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    ClusterState probeAll(ClusterState seen) {
+        return seen.with(seen.endpoints().stream().map(this::probeWrite).toList());
+    }
+
+    private EndpointView probeWrite(EndpointView view) {
+        return view instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                        && !hasNoSpaceAlarm(current)
+                ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
+                    case Outcome.Done _ -> view;
+                    case Outcome.Refused(var why) -> asNotWritable(answered, why);
+                    case Outcome.NotNow(var why) -> asNotWritable(answered, why);
+                    case Outcome.Unknown(var why) -> asNotWritable(answered, why);
+                }
+                : view;
+    }
+
+    /// A full database refuses every write. The list of alarms came through the log, which shows as much as a write.
+    private static boolean hasNoSpaceAlarm(EndpointView.Current current) {
+        return current.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+    }
+
+    private static EndpointView asNotWritable(EndpointView.Answered answered, String why) {
+        return new EndpointView.Answered(
+                answered.endpoint(),
+                answered.evidence(),
+                answered.status(),
+                new EndpointView.NotCurrent("it accepts no writes yet: " + why));
+    }
+}

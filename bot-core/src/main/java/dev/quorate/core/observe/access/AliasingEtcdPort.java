@@ -1,0 +1,89 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// Takes endpoints under the members' names, and dials the configured ones.
+public record AliasingEtcdPort(EtcdPort etcd, HostNames names) implements EtcdPort {
+    @Override
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return withEndpoint(endpoint, etcd.observe(names.urlToDial(endpoint), deadline));
+    }
+
+    private static EndpointView withEndpoint(Url endpoint, EndpointView dialed) {
+        return switch (dialed) {
+            case EndpointView.Answered view ->
+                new EndpointView.Answered(endpoint, view.evidence(), view.status(), view.reading());
+            case EndpointView.Silent view ->
+                new EndpointView.Silent(endpoint, view.evidence(), view.kind(), view.why());
+        };
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return withEndpoint(endpoint, etcd.glance(names.urlToDial(endpoint), deadline));
+    }
+
+    @Override
+    public void onDisconnect(Runnable listener) {
+        etcd.onDisconnect(listener);
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return etcd.hash(names.urlToDial(endpoint), revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.has(change, names.urlToDial(endpoint), deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return etcd.members(names.urlToDial(endpoint), deadline);
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(names.urlToDial(endpoint), deadline);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.vitals(names.urlToDial(endpoint), parts, deadline);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd.call(call, names.urlToDial(via), deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return etcd.save(call, names.urlToDial(via), still, transfer);
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return etcd.snapshots();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.Inventory;
+
+/// One cluster behind ports that cannot change it, under the names that its members have for their hosts. Observers
+/// and the watch get nothing more.
+public interface ClusterReader {
+    HostNames names();
+
+    EtcdReader etcd();
+
+    HostReader hosts();
+
+    RecentTimeouts silences();
+
+    default Inventory inventory() {
+        return names().inventory();
+    }
+}

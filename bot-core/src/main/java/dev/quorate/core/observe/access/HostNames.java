@@ -1,0 +1,194 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.HostReader;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Resolver;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Translates between the names in a cluster's configuration and those that its members advertise. Observations,
+/// plans and notices know a host only as the members call it, so they compare addresses with `equals`. Connections
+/// are made only to the configured names, which the pinned keys and the certificates are for.
+public final class HostNames {
+    private static final Duration RESOLVING = Duration.ofSeconds(1);
+
+    private final Inventory configured;
+    private final HostReader hosts;
+    private final Optional<Resolver> resolver;
+    /// The plan of each thread that executes a run. One may begin before the other has quite ended.
+    private final Map<Thread, Fingerprint> planned = new ConcurrentHashMap<>();
+
+    /// Who last answered at each configured endpoint.
+    private final Map<Url, MemberId> answered = new ConcurrentHashMap<>();
+
+    private volatile NameTable table;
+
+    /// - `names`: what the members call a configured host, where that differs
+    /// - `endpoints`: the configured endpoint behind each endpoint of `inventory`
+    /// - `logins`: the configured name that is dialed for each host of `inventory`
+    private record NameTable(
+            Map<Address, Address> names, Inventory inventory, Map<Url, Url> endpoints, Map<Address, Address> logins) {}
+
+    /// Without a resolver, the configured names are taken for those of the members.
+    HostNames(Inventory configured, HostReader hosts, Optional<Resolver> resolver) {
+        this.configured = configured;
+        this.hosts = hosts;
+        this.resolver = resolver;
+        table = new NameTable(Map.of(), configured, Map.of(), Map.of());
+    }
+
+    /// Whether people wrote the inventory, so that its names may be other names for anything.
+    public boolean isConfigured() {
+        return resolver.isPresent();
+    }
+
+    public Inventory configured() {
+        return configured;
+    }
+
+    /// The inventory under the members' names. A machine that is configured under two names is in it once.
+    Inventory inventory() {
+        return table.inventory();
+    }
+
+    /// Returns the URL to dial for an endpoint of `inventory()`, or for a member on one of its other hosts.
+    public Url urlToDial(Url endpoint) {
+        var now = table;
+        return now.endpoints()
+                .getOrDefault(
+                        endpoint,
+                        withHost(now.logins().getOrDefault(endpoint.address(), endpoint.address()), endpoint));
+    }
+
+    /// Returns the member that last answered at an endpoint of `inventory()`, since the bot started.
+    public Optional<MemberId> lastMemberAt(Url endpoint) {
+        return Optional.ofNullable(answered.get(urlToDial(endpoint)));
+    }
+
+    /// Keeps the names that a plan has, until this thread releases them.
+    public void pinNames(Fingerprint plan) {
+        planned.put(Thread.currentThread(), plan);
+    }
+
+    public void unpinNames() {
+        planned.remove(Thread.currentThread());
+    }
+
+    /// Learns from an observation of all hosts that was taken with `asked`. Returns whether that observation has
+    /// outdated names.
+    public boolean learnNames(Inventory asked, ClusterState seen) throws InterruptedException {
+        var old = table;
+        if (resolver.isEmpty() || !old.inventory().equals(asked)) {
+            return !old.inventory().equals(asked);
+        }
+        seen.answered()
+                .forEach(view ->
+                        answered.put(urlToDial(view.endpoint()), view.status().memberId()));
+        var plan = Optional.ofNullable(planned.get(Thread.currentThread()))
+                .or(() -> planned.values().stream().findAny());
+        var nameMatcher = new HostNameMatcher(configured, old.names(), seen, plan, DnsAnswers.NOTHING);
+        var names = new HashMap<>(nameMatcher.matchNames());
+        if (!names.equals(withUnrenamedHosts(old.names()))) {
+            names = new HashMap<>(
+                    new HostNameMatcher(configured, old.names(), seen, plan, resolve(nameMatcher.namesToResolve()))
+                            .matchNames());
+        }
+        names.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+        return !names.equals(old.names()) && replaceTable(old, buildTable(names, old, seen));
+    }
+
+    /// Returns the host that a typed word means, if the word is another name of it: the configured one, its IP
+    /// address, or either name without its domain.
+    public Optional<Address> resolveAlias(Address word) throws InterruptedException {
+        var now = table;
+        if (resolver.isEmpty() || now.inventory().hosts().contains(word)) {
+            return Optional.empty();
+        }
+        var dns = word.isIpAddress()
+                ? resolve(Stream.concat(Stream.of(word), configured.hosts().stream())
+                        .toList())
+                : DnsAnswers.NOTHING;
+        return findHost(now, name -> dns.areSameHost(word, name))
+                .or(() -> findHost(now, name -> dns.isShortFor(word, name)));
+    }
+
+    public DnsAnswers resolve(Collection<Address> names) throws InterruptedException {
+        return new DnsAnswers(resolver.orElse(Resolver.NONE).resolve(names, RESOLVING));
+    }
+
+    private Optional<Address> findHost(NameTable now, Predicate<Address> fits) {
+        return HostNameMatcher.findUnique(withUnrenamedHosts(now.names()).entrySet().stream()
+                .filter(host -> fits.test(host.getKey()) || fits.test(host.getValue()))
+                .map(Map.Entry::getValue));
+    }
+
+    private Map<Address, Address> withUnrenamedHosts(Map<Address, Address> names) {
+        var all = new HashMap<>(names);
+        configured.hosts().forEach(host -> all.putIfAbsent(host, host));
+        return all;
+    }
+
+    private synchronized boolean replaceTable(NameTable old, NameTable next) {
+        if (table.equals(old)) {
+            next.logins().forEach(hosts::reachAs);
+            table = next;
+        }
+        return true;
+    }
+
+    /// Of two names for one machine, dials the one that worked, and then the one that needs no DNS.
+    private NameTable buildTable(Map<Address, Address> names, NameTable old, ClusterState seen) {
+        var logins = new HashMap<Address, Address>();
+        configured.hosts().stream()
+                .sorted(Comparator.comparing((Address host) -> !wasReached(host, old, seen))
+                        .thenComparing(host -> !host.isIpAddress()))
+                .forEach(host -> logins.putIfAbsent(names.getOrDefault(host, host), host));
+        var endpoints = new HashMap<Url, Url>();
+        configured.endpoints().stream()
+                .sorted(Comparator.comparing((Url url) -> seen.answered().stream()
+                                .noneMatch(view -> urlToDial(view.endpoint()).equals(url)))
+                        .thenComparing(url -> !url.address().isIpAddress()))
+                .forEach(url -> endpoints.putIfAbsent(renameHost(names, url), url));
+        var inventory = new Inventory(
+                configured.name(),
+                configured.endpoints().stream()
+                        .map(url -> renameHost(names, url))
+                        .distinct()
+                        .toList(),
+                configured.moreHosts().stream()
+                        .map(host -> names.getOrDefault(host, host))
+                        .distinct()
+                        .toList(),
+                configured.rooms(),
+                configured.id(),
+                configured.manager(),
+                configured.renewalCommand());
+        return new NameTable(Map.copyOf(names), inventory, endpoints, logins);
+    }
+
+    private static boolean wasReached(Address host, NameTable old, ClusterState seen) {
+        var name = old.names().getOrDefault(host, host);
+        return old.logins().getOrDefault(name, name).equals(host)
+                && seen.facts(name).isPresent();
+    }
+
+    private static Url renameHost(Map<Address, Address> names, Url url) {
+        return withHost(names.getOrDefault(url.address(), url.address()), url);
+    }
+
+    private static Url withHost(Address host, Url like) {
+        return new Url(like.scheme(), host.value(), like.port());
+    }
+}

@@ -1,0 +1,39 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Remembers which endpoints and hosts of one cluster have lately missed their full deadline. They are still asked at
+/// every observation, but once and briefly. This decides only how long an observation waits, never what it reports.
+public final class RecentTimeouts {
+    /// After this time they get the full deadline again.
+    private static final Duration KEPT = Duration.ofMinutes(1);
+
+    public final ExpiringSet<Url> endpoints = new ExpiringSet<>();
+    public final ExpiringSet<Address> hosts = new ExpiringSet<>();
+    /// Endpoints that have lately needed more than the usual deadline to answer. They get a long one.
+    public final ExpiringSet<Url> slow = new ExpiringSet<>();
+
+    /// Hosts that live, and twice let nobody log in.
+    public final ExpiringSet<Address> logins = new ExpiringSet<>();
+
+    public static final class ExpiringSet<T> {
+        private final Map<T, Duration> proven = new ConcurrentHashMap<>();
+
+        public boolean contains(T one, Duration now) {
+            var at = proven.get(one);
+            return at != null && now.compareTo(at.plus(KEPT)) < 0;
+        }
+
+        public void add(T one, Duration now) {
+            proven.put(one, now);
+        }
+
+        public void remove(T one) {
+            proven.remove(one);
+        }
+    }
+}

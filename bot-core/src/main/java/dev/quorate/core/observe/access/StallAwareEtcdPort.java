@@ -1,0 +1,87 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Gives the light reads of etcd their deadlines in the bot's [StallAwareDeadline]. Calls, and reads that burden a
+/// member, are made once.
+public record StallAwareEtcdPort(EtcdPort etcd, Clock clock) implements EtcdPort, ForwardingEtcdReader {
+    @Override
+    public EndpointView observe(Url endpoint, Duration deadline) {
+        return readView(deadline, within -> etcd.observe(endpoint, within));
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return readView(deadline, within -> etcd.glance(endpoint, within));
+    }
+
+    private EndpointView readView(Duration deadline, Function<Duration, EndpointView> observe) {
+        return new StallAwareDeadline(clock)
+                .read(deadline, observe, StallAwareEtcdPort::mayBeTimeout, StallAwareEtcdPort::asBotLate);
+    }
+
+    private static EndpointView asBotLate(EndpointView last, String why) {
+        return new EndpointView.Silent(last.endpoint(), last.evidence(), EndpointView.Silence.BOT_LATE, why);
+    }
+
+    /// A handshake or a login that runs out of time can look like any failure but a refusal.
+    private static boolean mayBeTimeout(EndpointView view) {
+        return switch (view) {
+            case EndpointView.Silent silent -> silent.kind() != EndpointView.Silence.REFUSED;
+            case EndpointView.Answered(_, _, var status, var reading) ->
+                reading instanceof EndpointView.NotCurrent
+                        && !status.learner()
+                        && !status.leader().equals(MemberId.NOBODY);
+        };
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return new StallAwareDeadline(clock)
+                .read(
+                        deadline,
+                        within -> etcd.vitals(endpoint, parts, within),
+                        read -> !parts.contains(Vitals.Part.USAGE)
+                                && parts.stream().anyMatch(part -> lacksPart(read, part)));
+    }
+
+    private static boolean lacksPart(Vitals read, Vitals.Part part) {
+        var port = read.clientPort();
+        return switch (part) {
+            case CONNECTION -> port instanceof Contact.Untried || port instanceof Contact.Unreachable;
+            case HANDSHAKE -> port instanceof Contact.Open || lacksPart(read, Vitals.Part.CONNECTION);
+            case DENIAL -> read.denial().isEmpty();
+            case METRICS -> read.samples().isEmpty();
+            case KUBERNETES, USAGE, KEY_HISTORY, GATEWAY -> false;
+        };
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new StallAwareDeadline(clock)
+                .read(deadline, within -> etcd.mayAdminister(endpoint, within), Probe.Result.Untried.class::isInstance);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd.call(call, via, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return etcd.save(call, via, still, transfer);
+    }
+}

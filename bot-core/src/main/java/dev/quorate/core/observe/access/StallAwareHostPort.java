@@ -1,0 +1,78 @@
+package dev.quorate.core.observe.access;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.bot.SlowBotDetector;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.ForwardingHostReader;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Gives the reads of hosts their deadlines in the bot's [StallAwareDeadline]. An action is executed once.
+public record StallAwareHostPort(HostPort hosts, Clock clock) implements HostPort, ForwardingHostReader {
+    @Override
+    public HostView observe(Address host, Optional<HostFocus> focus, Duration deadline) {
+        return new StallAwareDeadline(clock)
+                .read(
+                        deadline,
+                        within -> hosts.observe(host, focus, within),
+                        view -> view instanceof HostView.Unreached gone && mayBeTimeout(gone.obstacle()),
+                        (last, why) -> new HostView.Unreached(
+                                host, last.evidence(), HostView.Obstacle.BOT_LATE, why, SlowBotDetector.CURE));
+    }
+
+    private static boolean mayBeTimeout(HostView.Obstacle obstacle) {
+        return switch (obstacle) {
+            case TIMEOUT, UNREACHABLE, OTHER, JUMP_HOST, BOT_LATE -> true;
+            case HOST_KEY, LOGIN, NO_SUDO, NOT_CONFIGURED -> false;
+        };
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return new StallAwareDeadline(clock).read(deadline, within -> hosts.examine(host, within), Optional::isEmpty);
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        return readWithDeadline(deadline, within -> hosts.readLog(host, dataDirectory, within));
+    }
+
+    @Override
+    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return readWithDeadline(deadline, within -> hosts.readLogInUse(host, dataDirectory, within));
+    }
+
+    private LogRead readWithDeadline(Duration deadline, Function<Duration, LogRead> read) {
+        return new StallAwareDeadline(clock).read(deadline, read, LogRead.NotRead.class::isInstance);
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return new StallAwareDeadline(clock)
+                .read(
+                        deadline,
+                        within -> hosts.probe(host, probes, within),
+                        results -> results.values().stream().anyMatch(Probe.Result.Unreached.class::isInstance));
+    }
+
+    @Override
+    public Outcome act(Action.OnHost action, Duration deadline) {
+        return hosts.act(action, deadline);
+    }
+
+    @Override
+    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return hosts.actAndLook(action, focus, deadline);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.quorate.core.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.observe.access.ClusterPorts;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A stopped member is behind the cluster. Whether it is an older state of it takes two questions.
+final class StoredDataReaderTest {
+    private static final Address DOWN = new Address("10.0.1.3");
+
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
+
+    /// The key is there in each case. The files are read after the cluster, as always on a real clock.
+    @ParameterizedTest(name = "the logs say {0} and {1}")
+    @CsvSource({"NO, NO, true", "UNKNOWN, NO, true", "YES, YES, false", "UNKNOWN, UNKNOWN, false"})
+    void a_last_write_that_the_logs_of_the_others_contradict_is_data_that_the_cluster_lacks(
+            Shared first, Shared second, boolean lacking) throws InterruptedException {
+        cluster.write();
+        cluster.kill(3);
+        cluster.write();
+        var clusterPorts = new ClusterPorts(
+                cluster.inventory(List.of()), cluster, new Hosts(cluster, new ArrayDeque<>(List.of(first, second))));
+        var looked = new Observer(clock).observe(clusterPorts, Purpose.DECISION);
+        clock.pause(Duration.ofSeconds(1));
+
+        var seen = new StoredDataReader(clusterPorts, clock).addAll(looked);
+
+        assertThat(new Copies(seen, (ClusterHealth.Clear) seen.health()).standing(DOWN))
+                .isInstanceOf(lacking ? Copies.Apart.class : Copies.Covered.class);
+    }
+
+    /// The stopped member's last write changed an old key.
+    private record Hosts(SimulatedCluster cluster, Deque<Shared> logs) implements ForwardingHosts {
+        @Override
+        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+            var read = (LogRead.Read) cluster.readLog(host, dataDirectory, deadline);
+            var stored = read.database().orElseThrow();
+            var update = stored.newest().map(change -> new StoredChange(change.key(), change.revision(), 1));
+            return new LogRead.Read(
+                    read.end(),
+                    Optional.of(new DatabaseEnd(stored.revision(), stored.index(), update)
+                            .logged(Optional.of(new LogEntry(2, stored.index(), 7)))));
+        }
+
+        @Override
+        public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+            return logs.remove();
+        }
+
+        @Override
+        public HostPort hosts() {
+            return cluster;
+        }
+    }
+}
