@@ -12,12 +12,13 @@ final class AltText {
 
     private AltText() {}
 
-    static String of(Timeline story) {
-        var words = new StringBuilder("Quorum of " + story.plan().ask().cluster() + " through run "
-                + story.progress().run() + ", plan " + story.plan().digest().brief() + ", "
-                + story.progress().word() + ".");
-        for (var column : story.columns()) {
-            var sentence = " " + sentence(story, column);
+    static String of(RunTimeline timeline) {
+        var words = new StringBuilder("Quorum of " + timeline.plan().ask().cluster() + " through run "
+                + timeline.progress().run() + ", plan "
+                + timeline.plan().digest().brief() + ", "
+                + timeline.progress().word() + ".");
+        for (var column : timeline.columns()) {
+            var sentence = " " + describeColumn(timeline, column);
             if (words.length() + sentence.length() > LONGEST - 21) {
                 return words.append(" More in the picture.").toString();
             }
@@ -26,16 +27,17 @@ final class AltText {
         return words.toString();
     }
 
-    private static String sentence(Timeline story, Column column) {
+    private static String describeColumn(RunTimeline timeline, TimelineColumn column) {
         var quorum = column.quorum();
-        var others = others(story, column);
+        var others = listUnhealthyMembers(timeline, column);
         var counted = quorum.voters() == 0
                 ? "voters not to be seen"
                 : quorum.healthy() + " of " + quorum.voters() + " voters healthy, " + quorum.majority() + " needed";
-        return when(column) + ": " + counted + (others.isEmpty() ? "" : "; " + String.join("; ", others)) + ".";
+        return describeStepRange(column) + ": " + counted + (others.isEmpty() ? "" : "; " + String.join("; ", others))
+                + ".";
     }
 
-    private static String when(Column column) {
+    private static String describeStepRange(TimelineColumn column) {
         if (column.first() == 0) {
             return "Before step 1";
         }
@@ -45,15 +47,15 @@ final class AltText {
                 + (column.first() == column.last() ? "" : " to " + Math.abs(column.last()));
     }
 
-    private static List<String> others(Timeline story, Column column) {
+    private static List<String> listUnhealthyMembers(RunTimeline timeline, TimelineColumn column) {
         var named = new ArrayList<String>();
-        for (var cell : List.of(Cell.DOWN, Cell.LEARNER, Cell.LEARNER_DOWN)) {
-            var who = IntStream.range(0, story.rows().size())
-                    .filter(row -> column.cells().get(row) == cell)
-                    .mapToObj(row -> story.rows().get(row))
+        for (var memberState : List.of(MemberState.DOWN, MemberState.LEARNER, MemberState.LEARNER_DOWN)) {
+            var who = IntStream.range(0, timeline.rows().size())
+                    .filter(row -> column.cells().get(row) == memberState)
+                    .mapToObj(row -> timeline.rows().get(row))
                     .collect(Collectors.joining(" and "));
             if (!who.isEmpty()) {
-                named.add(who + " " + cell.words());
+                named.add(who + " " + memberState.description());
             }
         }
         return named;

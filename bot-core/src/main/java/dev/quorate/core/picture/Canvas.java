@@ -11,13 +11,13 @@ final class Canvas {
 
     private final int width;
     private final int height;
-    private final int[] dots;
+    private final int[] pixels;
 
     Canvas(int width, int height) {
         this.width = width;
         this.height = height;
-        dots = new int[width * height];
-        Arrays.fill(dots, WHITE);
+        pixels = new int[width * height];
+        Arrays.fill(pixels, WHITE);
     }
 
     int width() {
@@ -28,37 +28,37 @@ final class Canvas {
         return height;
     }
 
-    int dot(int x, int y) {
-        return dots[y * width + x];
+    int pixelAt(int x, int y) {
+        return pixels[y * width + x];
     }
 
-    void fill(int x, int y, int wide, int high, int color) {
+    void fillRectangle(int x, int y, int wide, int high, int color) {
         for (var row = y; row < y + high; row++) {
             for (var column = x; column < x + wide; column++) {
-                blend(column, row, color, OPAQUE);
+                blendPixel(column, row, color, OPAQUE);
             }
         }
     }
 
     /// Fills a rectangle with rounded corners.
-    void box(int x, int y, int wide, int high, Paint paint) {
+    void drawRoundedBox(int x, int y, int wide, int high, FillStyle fillStyle) {
         var radius = Math.min(8, wide / 2);
         for (var row = 0; row < high; row++) {
             for (var column = 0; column < wide; column++) {
-                var cover = corner(Math.min(column, wide - 1 - column), Math.min(row, high - 1 - row), radius);
-                blend(x + column, y + row, paint.color(x + column, y + row), cover);
+                var cover = cornerCoverage(Math.min(column, wide - 1 - column), Math.min(row, high - 1 - row), radius);
+                blendPixel(x + column, y + row, fillStyle.colorAt(x + column, y + row), cover);
             }
         }
     }
 
     /// `y` is the top of the line.
-    void text(int x, int y, String text, Glyphs glyphs, int color) {
+    void drawText(int x, int y, String text, BitmapFont bitmapFont, int color) {
         var pen = x;
         for (var character : text.codePoints().toArray()) {
-            var glyph = glyphs.of(character);
-            for (var row = 0; row < glyphs.height(); row++) {
+            var glyph = bitmapFont.glyphOf(character);
+            for (var row = 0; row < bitmapFont.height(); row++) {
                 for (var column = 0; column < glyph.width; column++) {
-                    blend(pen + glyph.left + column, y + row, color, glyph.cover(column, row));
+                    blendPixel(pen + glyph.left + column, y + row, color, glyph.coverageAt(column, row));
                 }
             }
             pen += glyph.advance;
@@ -66,7 +66,7 @@ final class Canvas {
     }
 
     /// Returns how much of a pixel is inside the corner, from sixteen samples. `x` and `y` count from the corner.
-    private static int corner(int x, int y, int radius) {
+    private static int cornerCoverage(int x, int y, int radius) {
         if (x >= radius || y >= radius) {
             return OPAQUE;
         }
@@ -79,15 +79,15 @@ final class Canvas {
         return OPAQUE * inside / 16;
     }
 
-    private void blend(int x, int y, int color, int cover) {
+    private void blendPixel(int x, int y, int color, int cover) {
         if (x < 0 || y < 0 || x >= width || y >= height) {
             return;
         }
         var mixed = 0;
         for (var shift = 0; shift <= 16; shift += 8) {
-            var under = (dot(x, y) >> shift) & 0xff;
+            var under = (pixelAt(x, y) >> shift) & 0xff;
             mixed |= (under + (((color >> shift) & 0xff) - under) * cover / OPAQUE) << shift;
         }
-        dots[y * width + x] = mixed;
+        pixels[y * width + x] = mixed;
     }
 }

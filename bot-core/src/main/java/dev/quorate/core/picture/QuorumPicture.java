@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.layout.CardHeadline;
 import dev.quorate.core.layout.PlanPhase;
-import dev.quorate.core.picture.Lane.Stretch;
+import dev.quorate.core.picture.TimelineLane.Segment;
 import dev.quorate.core.run.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,162 +34,168 @@ public final class QuorumPicture {
     private static final int FAINT = 0x565e66;
     private static final int RULE = 0xc4cad0;
 
-    private final Glyphs text = Glyphs.text();
-    private final Timeline story;
+    private final BitmapFont text = BitmapFont.textFont();
+    private final RunTimeline timeline;
     private final TimeAxis axis;
     private final int[] xs;
 
-    private QuorumPicture(Timeline story) {
-        this.story = story;
-        var moments = story.moments();
-        axis = TimeAxis.of(moments.getFirst().at(), story.progress().updated(), MARGIN + EDGE, WIDTH - MARGIN - EDGE);
-        xs = Lane.spread(moments, at -> !state(story, at).equals(state(story, at - 1)), axis);
+    private QuorumPicture(RunTimeline timeline) {
+        this.timeline = timeline;
+        var moments = timeline.moments();
+        axis = TimeAxis.of(
+                moments.getFirst().at(), timeline.progress().updated(), MARGIN + EDGE, WIDTH - MARGIN - EDGE);
+        xs = TimelineLane.spreadPositions(
+                moments, at -> !memberStatesAt(timeline, at).equals(memberStatesAt(timeline, at - 1)), axis);
     }
 
     /// `entries` are those of one run, from its proposal on.
-    public static Image of(List<Entry> entries) {
-        var story = Timeline.of(entries);
-        return new Image(
-                Png.of(drawn(story)),
-                AltText.of(story),
-                "quorum-" + story.progress().run() + ".png");
+    public static PngImage of(List<Entry> entries) {
+        var timeline = RunTimeline.of(entries);
+        return new PngImage(
+                PngEncoder.encode(drawTimeline(timeline)),
+                AltText.of(timeline),
+                "quorum-" + timeline.progress().run() + ".png");
     }
 
-    public static Sketch sketch(List<Entry> entries) {
-        var picture = new QuorumPicture(Timeline.of(entries));
-        return new Sketch(
-                picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.story));
+    public static TimelineLayout sketch(List<Entry> entries) {
+        var picture = new QuorumPicture(RunTimeline.of(entries));
+        return new TimelineLayout(
+                picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.timeline));
     }
 
-    static Canvas drawn(Timeline story) {
-        return new QuorumPicture(story).draw();
+    static Canvas drawTimeline(RunTimeline timeline) {
+        return new QuorumPicture(timeline).draw();
     }
 
-    private static List<Cell> state(Timeline story, int moment) {
-        return story.rows().stream().map(story.moments().get(moment)::cell).toList();
+    private static List<MemberState> memberStatesAt(RunTimeline timeline, int moment) {
+        return timeline.rows().stream()
+                .map(timeline.moments().get(moment)::stateAt)
+                .toList();
     }
 
-    private List<Lane> lanes() {
-        var lanes = new ArrayList<>(List.of(phases()));
-        story.rows().forEach(place -> lanes.add(member(place)));
-        lanes.add(
-                lane("Failures that the cluster can take", (from, to, moment) -> tolerance(from, to, moment.quorum())));
+    private List<TimelineLane> lanes() {
+        var lanes = new ArrayList<>(List.of(phaseLane()));
+        timeline.rows().forEach(place -> lanes.add(memberLane(place)));
+        lanes.add(buildLane(
+                "Failures that the cluster can take",
+                (from, to, timelinePoint) -> toleranceSegment(from, to, timelinePoint.quorum())));
         return lanes;
     }
 
     private Canvas draw() {
         var lanes = lanes();
-        var legend = story.columns().stream()
+        var legend = timeline.columns().stream()
                 .flatMap(column -> column.cells().stream())
                 .distinct()
                 .sorted()
                 .toList();
         var bottom = MARGIN + HEAD + lanes.size() * LANE;
         var canvas = new Canvas(WIDTH, bottom + AXIS + Math.ceilDiv(legend.size(), ACROSS) * LEGEND + MARGIN);
-        head(canvas);
+        drawHeading(canvas);
         for (var at = 0; at < lanes.size(); at++) {
             draw(canvas, lanes.get(at), MARGIN + HEAD + at * LANE);
         }
-        axis(canvas, bottom);
+        drawAxis(canvas, bottom);
         for (var at = 0; at < legend.size(); at++) {
             var left = MARGIN + at % ACROSS * ((WIDTH - 2 * MARGIN) / ACROSS);
             var top = bottom + AXIS + 10 + at / ACROSS * LEGEND;
-            canvas.box(left, top, 48, text.height(), legend.get(at).paint());
-            canvas.text(left + 58, top, legend.get(at).label(), text, INK);
+            canvas.drawRoundedBox(left, top, 48, text.height(), legend.get(at).paint());
+            canvas.drawText(left + 58, top, legend.get(at).label(), text, INK);
         }
         return canvas;
     }
 
-    private void head(Canvas canvas) {
-        var title = Glyphs.title();
-        var progress = story.progress();
+    private void drawHeading(Canvas canvas) {
+        var title = BitmapFont.titleFont();
+        var progress = timeline.progress();
         var room = WIDTH - 2 * MARGIN;
-        canvas.text(
+        canvas.drawText(
                 MARGIN,
                 MARGIN,
-                title.within(CardHeadline.capitalize(story.plan().title()), room),
+                title.truncate(CardHeadline.capitalize(timeline.plan().title()), room),
                 title,
                 INK);
         var about = CardHeadline.capitalize(progress.word()) + " after "
                 + Amounts.roughly(Duration.between(axis.from(), progress.updated())) + ", begun "
                 + Utc.clock(axis.from());
-        canvas.text(MARGIN, MARGIN + title.height() + 6, text.within(about, room), text, FAINT);
+        canvas.drawText(MARGIN, MARGIN + title.height() + 6, text.truncate(about, room), text, FAINT);
     }
 
-    private void draw(Canvas canvas, Lane lane, int top) {
-        canvas.text(MARGIN, top, text.within(lane.name(), WIDTH - 2 * MARGIN), text, INK);
-        for (var stretch : lane.stretches()) {
-            var wide = Math.max(1, stretch.to() - stretch.from() - GAP);
-            canvas.box(stretch.from(), top + NAME, wide, BAR, stretch.paint());
-            stretch.labels().stream()
+    private void draw(Canvas canvas, TimelineLane lane, int top) {
+        canvas.drawText(MARGIN, top, text.truncate(lane.name(), WIDTH - 2 * MARGIN), text, INK);
+        for (var segment : lane.stretches()) {
+            var wide = Math.max(1, segment.to() - segment.from() - GAP);
+            canvas.drawRoundedBox(segment.from(), top + NAME, wide, BAR, segment.paint());
+            segment.labels().stream()
                     .filter(label -> text.width(label) + 6 <= wide)
                     .findFirst()
-                    .ifPresent(label -> canvas.text(
-                            stretch.from() + (wide - text.width(label)) / 2,
+                    .ifPresent(label -> canvas.drawText(
+                            segment.from() + (wide - text.width(label)) / 2,
                             top + NAME + (BAR - text.height()) / 2,
                             label,
                             text,
-                            stretch.paint().ink()));
+                            segment.paint().textColor()));
         }
     }
 
-    private void axis(Canvas canvas, int top) {
-        canvas.fill(axis.left(), top, axis.right() - axis.left(), 2, RULE);
+    private void drawAxis(Canvas canvas, int top) {
+        canvas.fillRectangle(axis.left(), top, axis.right() - axis.left(), 2, RULE);
         for (var tick : axis.ticks()) {
-            canvas.fill(tick.x() - 1, top, 2, 10, FAINT);
-            canvas.text(tick.x() - text.width(tick.label()) / 2, top + 12, tick.label(), text, FAINT);
+            canvas.fillRectangle(tick.x() - 1, top, 2, 10, FAINT);
+            canvas.drawText(tick.x() - text.width(tick.label()) / 2, top + 12, tick.label(), text, FAINT);
         }
     }
 
     /// A step lasts from the verification of the one before to its own.
-    private Lane phases() {
-        var phases = PlanPhase.of(story.plan());
-        var stretches = new ArrayList<Stretch>();
+    private TimelineLane phaseLane() {
+        var phases = PlanPhase.of(timeline.plan());
+        var stretches = new ArrayList<Segment>();
         for (var at = 1; at < xs.length; at++) {
-            var step = story.moments().get(at).step();
+            var step = timeline.moments().get(at).step();
             var labels = phases.stream()
                     .filter(phase -> phase.containsStep(step))
                     .findFirst()
                     .map(phase -> List.of(phase.title(), phase.name(), phase.first() + "-" + phase.last()))
                     .orElse(List.of("Undo"));
-            stretches.add(new Stretch(xs[at - 1], xs[at], step < 0 ? Paint.WARNING : Paint.PHASE, labels));
+            stretches.add(new Segment(xs[at - 1], xs[at], step < 0 ? FillStyle.WARNING : FillStyle.PHASE, labels));
         }
-        return Lane.of("Phases", stretches);
+        return TimelineLane.of("Phases", stretches);
     }
 
-    private Lane member(String place) {
+    private TimelineLane memberLane(String place) {
         var host = place.replaceFirst(":\\d+$", "");
-        var isAlone = story.rows().stream()
+        var isAlone = timeline.rows().stream()
                         .filter(other -> other.startsWith(host + ":"))
                         .count()
                 == 1;
-        return lane(isAlone ? host : place, (from, to, moment) -> {
-            var cell = moment.cell(place);
-            return new Stretch(from, to, cell.paint(), List.of(cell.label()));
+        return buildLane(isAlone ? host : place, (from, to, timelinePoint) -> {
+            var memberState = timelinePoint.stateAt(place);
+            return new Segment(from, to, memberState.paint(), List.of(memberState.label()));
         });
     }
 
-    private static Stretch tolerance(int from, int to, Quorum quorum) {
+    private static Segment toleranceSegment(int from, int to, Quorum quorum) {
         if (!quorum.holds()) {
-            return new Stretch(from, to, Paint.BAD, List.of("no quorum", "lost"));
+            return new Segment(from, to, FillStyle.BAD, List.of("no quorum", "lost"));
         }
         var spare = quorum.failureTolerance();
-        return new Stretch(from, to, spare == 0 ? Paint.WARNING : Paint.GOOD, List.of("can lose " + spare, "" + spare));
+        return new Segment(
+                from, to, spare == 0 ? FillStyle.WARNING : FillStyle.GOOD, List.of("can lose " + spare, "" + spare));
     }
 
-    private interface Painter {
-        Stretch of(int from, int to, Moment moment);
+    private interface SegmentFactory {
+        Segment create(int from, int to, TimelinePoint timelinePoint);
     }
 
     /// An observed state holds until the next observation.
-    private Lane lane(String name, Painter painter) {
-        return Lane.of(
+    private TimelineLane buildLane(String name, SegmentFactory segmentFactory) {
+        return TimelineLane.of(
                 name,
                 IntStream.range(0, xs.length)
-                        .mapToObj(at -> painter.of(
+                        .mapToObj(at -> segmentFactory.create(
                                 at == 0 ? MARGIN : xs[at],
                                 at == xs.length - 1 ? WIDTH - MARGIN + GAP : xs[at + 1],
-                                story.moments().get(at)))
+                                timeline.moments().get(at)))
                         .toList());
     }
 }

@@ -17,24 +17,25 @@ record TimeAxis(Instant from, Duration length, int left, int right) {
         return new TimeAxis(from, length.toSeconds() < 1 ? Duration.ofSeconds(1) : length, left, right);
     }
 
-    int x(Instant at) {
+    int toX(Instant at) {
         return left
                 + Math.clamp(
                         Duration.between(from, at).toMillis() * (right - left) / length.toMillis(), 0, right - left);
     }
 
-    List<Sketch.Tick> ticks() {
+    List<TimelineLayout.Tick> ticks() {
         var seconds = length.toSeconds();
         long step = STEPS_IN_SECONDS.stream()
                 .filter(one -> seconds / one <= MOST_TICKS)
                 .findFirst()
                 .orElse(Math.ceilDiv(seconds, 86_400L * MOST_TICKS) * 86_400);
         return LongStream.rangeClosed(0, seconds / step)
-                .mapToObj(tick -> new Sketch.Tick(x(from.plusSeconds(tick * step)), label(tick * step, step)))
+                .mapToObj(tick ->
+                        new TimelineLayout.Tick(toX(from.plusSeconds(tick * step)), tickLabel(tick * step, step)))
                 .toList();
     }
 
-    private static String label(long seconds, long step) {
+    private static String tickLabel(long seconds, long step) {
         if (seconds == 0) {
             return "0";
         }

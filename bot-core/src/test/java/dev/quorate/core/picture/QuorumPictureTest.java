@@ -51,12 +51,12 @@ final class QuorumPictureTest {
         Files.createDirectories(Path.of("target"));
         Files.write(Path.of("target/quorum.png"), picture.png());
         var read = ImageIO.read(new ByteArrayInputStream(picture.png()));
-        var drawn = QuorumPicture.drawn(Timeline.of(replaced()));
+        var drawn = QuorumPicture.drawTimeline(RunTimeline.of(replaced()));
         assertThat(read.getWidth()).isEqualTo(drawn.width());
         assertThat(read.getHeight()).isEqualTo(drawn.height());
         assertThat(IntStream.range(0, drawn.height()))
                 .allMatch(y -> IntStream.range(0, drawn.width())
-                        .allMatch(x -> (read.getRGB(x, y) & 0xffffff) == drawn.dot(x, y)));
+                        .allMatch(x -> (read.getRGB(x, y) & 0xffffff) == drawn.pixelAt(x, y)));
         assertThat(picture.fileName()).isEqualTo("quorum-" + RUN + ".png");
     }
 
@@ -69,15 +69,25 @@ final class QuorumPictureTest {
 
     @Test
     void a_replaced_member_keeps_its_lane_and_each_state_stands_at_its_time() {
-        var canvas = QuorumPicture.drawn(Timeline.of(replaced()));
+        var canvas = QuorumPicture.drawTimeline(RunTimeline.of(replaced()));
         var y = QuorumPicture.MARGIN + QuorumPicture.HEAD + 2 * QuorumPicture.LANE + QuorumPicture.NAME + 1;
         var axis = TimeAxis.of(AT.plusSeconds(7), AT.plusSeconds(70), 92, QuorumPicture.WIDTH - 92);
-        Map.of(20, Cell.DOWN, 31, Cell.ABSENT, 38, Cell.LEARNER_DOWN, 49, Cell.LEARNER, 66, Cell.HEALTHY)
-                .forEach((second, cell) -> {
-                    var x = axis.x(AT.plusSeconds(second));
-                    assertThat(canvas.dot(x, y))
-                            .as("%s", cell)
-                            .isEqualTo(cell.paint().color(x, y));
+        Map.of(
+                        20,
+                        MemberState.DOWN,
+                        31,
+                        MemberState.ABSENT,
+                        38,
+                        MemberState.LEARNER_DOWN,
+                        49,
+                        MemberState.LEARNER,
+                        66,
+                        MemberState.HEALTHY)
+                .forEach((second, memberState) -> {
+                    var x = axis.toX(AT.plusSeconds(second));
+                    assertThat(canvas.pixelAt(x, y))
+                            .as("%s", memberState)
+                            .isEqualTo(memberState.paint().colorAt(x, y));
                 });
     }
 
@@ -91,18 +101,18 @@ final class QuorumPictureTest {
 
     private static List<String> ticks(Duration length) {
         return TimeAxis.of(AT, AT.plus(length), 0, 600).ticks().stream()
-                .map(Sketch.Tick::label)
+                .map(TimelineLayout.Tick::label)
                 .toList();
     }
 
     @Test
     void without_color_up_and_down_and_each_tolerance_differ_in_brightness() {
-        assertThat(gray(Paint.GOOD) - gray(Paint.WARNING)).isGreaterThan(30);
-        assertThat(gray(Paint.WARNING) - gray(Paint.BAD)).isGreaterThan(30);
+        assertThat(gray(FillStyle.GOOD) - gray(FillStyle.WARNING)).isGreaterThan(30);
+        assertThat(gray(FillStyle.WARNING) - gray(FillStyle.BAD)).isGreaterThan(30);
     }
 
-    private static int gray(Paint paint) {
-        var color = paint.color(0, 0);
+    private static int gray(FillStyle fillStyle) {
+        var color = fillStyle.colorAt(0, 0);
         return (30 * (color >> 16) + 59 * ((color >> 8) & 0xff) + 11 * (color & 0xff)) / 100;
     }
 
@@ -110,8 +120,8 @@ final class QuorumPictureTest {
     void a_look_that_saw_no_list_is_not_drawn_as_an_empty_one() {
         var entries = new ArrayList<>(replaced().subList(0, 2));
         entries.add(new Entry(RUN, 3, AT, verified(1, facts(Map.of("cluster", "no quorum")), new Quorum(0, 0))));
-        var column = Timeline.of(entries).columns().getLast();
-        assertThat(column.cells()).containsOnly(Cell.UNSEEN);
+        var column = RunTimeline.of(entries).columns().getLast();
+        assertThat(column.cells()).containsOnly(MemberState.UNSEEN);
     }
 
     @Test
@@ -134,23 +144,24 @@ final class QuorumPictureTest {
         }
         var picture = QuorumPicture.of(entries);
         assertThat(picture.altText()).hasSizeLessThanOrEqualTo(1_000).endsWith("More in the picture.");
-        assertThat(QuorumPicture.drawn(Timeline.of(entries)).width())
-                .isEqualTo(QuorumPicture.drawn(Timeline.of(replaced())).width());
+        assertThat(QuorumPicture.drawTimeline(RunTimeline.of(entries)).width())
+                .isEqualTo(
+                        QuorumPicture.drawTimeline(RunTimeline.of(replaced())).width());
     }
 
     @Test
     void every_printable_character_has_a_shape_of_its_own_with_soft_edges() {
-        for (var glyphs : List.of(Glyphs.text(), Glyphs.title())) {
+        for (var bitmapFont : List.of(BitmapFont.textFont(), BitmapFont.titleFont())) {
             var shapes = IntStream.rangeClosed('!', '~')
-                    .mapToObj(glyphs::of)
-                    .map(glyph -> IntStream.range(0, glyph.width * glyphs.height())
-                            .mapToObj(at -> glyph.cover(at % glyph.width, at / glyph.width))
+                    .mapToObj(bitmapFont::glyphOf)
+                    .map(glyph -> IntStream.range(0, glyph.width * bitmapFont.height())
+                            .mapToObj(at -> glyph.coverageAt(at % glyph.width, at / glyph.width))
                             .toList())
                     .toList();
             assertThat(shapes)
                     .doesNotHaveDuplicates()
                     .allMatch(shape -> shape.stream().anyMatch(cover -> cover > 0 && cover < 255));
-            assertThat(glyphs.of(0x202e)).isSameAs(glyphs.of('?'));
+            assertThat(bitmapFont.glyphOf(0x202e)).isSameAs(bitmapFont.glyphOf('?'));
         }
     }
 

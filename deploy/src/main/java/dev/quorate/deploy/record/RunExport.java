@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.PlanPlainText;
 import dev.quorate.core.notice.RunSummary;
 import dev.quorate.core.notice.TextEscaper;
-import dev.quorate.core.picture.Image;
+import dev.quorate.core.picture.PngImage;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.IncidentJournal;
 import dev.quorate.core.port.Journal;
@@ -151,7 +151,7 @@ public final class RunExport {
         return last.request().plan().title() + ": " + last.word();
     }
 
-    private static String embedded(Image picture) {
+    private static String embedded(PngImage picture) {
         return "data:image/png;base64," + Base64.getEncoder().encodeToString(picture.png());
     }
 

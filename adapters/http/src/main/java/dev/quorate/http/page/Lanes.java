@@ -1,6 +1,6 @@
 package dev.quorate.http.page;
 
-import dev.quorate.core.picture.Paint;
+import dev.quorate.core.picture.FillStyle;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.run.Entry;
 import java.util.List;
@@ -49,27 +49,27 @@ record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
 
     /// The lanes of the picture that a chat gets at the end of a run.
     static Lanes of(List<Entry> run) {
-        var sketch = QuorumPicture.sketch(run);
+        var timelineLayout = QuorumPicture.sketch(run);
         return new Lanes(
-                sketch.lanes().stream()
+                timelineLayout.lanes().stream()
                         .map(lane -> new Track(
                                 lane.name(),
                                 lane.stretches().stream()
                                         .map(one -> Bar.of(
-                                                sketch.share(one.from()),
-                                                sketch.share(one.to()),
+                                                timelineLayout.fractionAt(one.from()),
+                                                timelineLayout.fractionAt(one.to()),
                                                 tone(one.paint()),
                                                 one.labels()))
                                         .toList()))
                         .toList(),
-                sketch.ticks().stream()
-                        .map(tick -> Tick.of(sketch.share(tick.x()), tick.label()))
+                timelineLayout.ticks().stream()
+                        .map(tick -> Tick.of(timelineLayout.fractionAt(tick.x()), tick.label()))
                         .toList(),
-                sketch.altText());
+                timelineLayout.altText());
     }
 
-    private static String tone(Paint paint) {
-        return switch (paint) {
+    private static String tone(FillStyle fillStyle) {
+        return switch (fillStyle) {
             case GOOD -> Badge.GOOD;
             case WARNING, CHECKERED -> Badge.WARN;
             case BAD -> Badge.BAD;

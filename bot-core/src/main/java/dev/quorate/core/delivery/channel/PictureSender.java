@@ -4,7 +4,7 @@ import dev.quorate.core.delivery.chat.ChatClient.Upload;
 import dev.quorate.core.delivery.chat.FileBody;
 import dev.quorate.core.delivery.chat.MessageKey;
 import dev.quorate.core.delivery.chat.Result;
-import dev.quorate.core.picture.Image;
+import dev.quorate.core.picture.PngImage;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -32,7 +32,7 @@ public final class PictureSender<M> {
     /// The next picture to post. It is cached while it waits for its turn, because drawing is expensive.
     private Optional<DrawnPicture> drawn = Optional.empty();
 
-    private record DrawnPicture(Image picture, Instant ended) {}
+    private record DrawnPicture(PngImage picture, Instant ended) {}
 
     PictureSender(ChatCaller<M> chatCaller, ChannelMetadata channelMetadata, DeliveryContext<M> context) {
         this.chatCaller = chatCaller;
@@ -69,7 +69,7 @@ public final class PictureSender<M> {
                 .orElseGet(() -> markSettled(run, "none"));
     }
 
-    private Instant uploadPicture(RunId run, Image picture, Instant ended) {
+    private Instant uploadPicture(RunId run, PngImage picture, Instant ended) {
         var upload = new Upload(
                 chatCaller.channel(),
                 channelMetadata.threadRoot(run),

@@ -8,23 +8,23 @@ import java.util.zip.Deflater;
 
 /// Encodes a canvas as an PNG with 8 bits for each color (W3C PNG, third edition): signature, header, one data chunk,
 /// end.
-final class Png {
+final class PngEncoder {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1a, '\n'};
     private static final int BITS = 8;
     private static final int TRUE_COLOR = 2;
 
-    private Png() {}
+    private PngEncoder() {}
 
-    static byte[] of(Canvas canvas) {
+    static byte[] encode(Canvas canvas) {
         var file = new ByteArrayOutputStream();
         file.writeBytes(SIGNATURE);
-        chunk(file, "IHDR", header(canvas));
-        chunk(file, "IDAT", deflated(rows(canvas)));
-        chunk(file, "IEND", new byte[0]);
+        writeChunk(file, "IHDR", encodeHeader(canvas));
+        writeChunk(file, "IDAT", deflate(encodeRows(canvas)));
+        writeChunk(file, "IEND", new byte[0]);
         return file.toByteArray();
     }
 
-    private static byte[] header(Canvas canvas) {
+    private static byte[] encodeHeader(Canvas canvas) {
         return ByteBuffer.allocate(13)
                 .putInt(canvas.width())
                 .putInt(canvas.height())
@@ -34,19 +34,19 @@ final class Png {
     }
 
     /// Each row begins with its filter, which is none.
-    private static byte[] rows(Canvas canvas) {
+    private static byte[] encodeRows(Canvas canvas) {
         var rows = ByteBuffer.allocate(canvas.height() * (3 * canvas.width() + 1));
         for (var y = 0; y < canvas.height(); y++) {
             rows.put((byte) 0);
             for (var x = 0; x < canvas.width(); x++) {
-                var dot = canvas.dot(x, y);
+                var dot = canvas.pixelAt(x, y);
                 rows.put((byte) (dot >> 16)).putShort((short) dot);
             }
         }
         return rows.array();
     }
 
-    private static byte[] deflated(byte[] rows) {
+    private static byte[] deflate(byte[] rows) {
         try (var deflater = new Deflater(Deflater.DEFAULT_COMPRESSION)) {
             deflater.setInput(rows);
             deflater.finish();
@@ -59,7 +59,7 @@ final class Png {
         }
     }
 
-    private static void chunk(ByteArrayOutputStream file, String name, byte[] data) {
+    private static void writeChunk(ByteArrayOutputStream file, String name, byte[] data) {
         var type = name.getBytes(StandardCharsets.US_ASCII);
         var sum = new CRC32();
         sum.update(type);

@@ -9,7 +9,7 @@ import java.util.zip.GZIPInputStream;
 
 /// The printable ASCII characters in one size, as gray levels. `deploy/tools/DrawGlyphs.java` drew them from the font
 /// Inter and describes the file; `glyphs-license.txt` has the font's license. Any other character is a question mark.
-final class Glyphs {
+final class BitmapFont {
     private static final char FIRST = ' ';
     private static final char LAST = '~';
 
@@ -29,7 +29,7 @@ final class Glyphs {
         }
 
         /// Returns how much of the pixel the letter covers, from 0 to 255.
-        int cover(int x, int y) {
+        int coverageAt(int x, int y) {
             return ink[y * width + x] & 0xff;
         }
     }
@@ -37,28 +37,28 @@ final class Glyphs {
     private final int height;
     private final List<Glyph> glyphs = new ArrayList<>();
 
-    private Glyphs(DataInputStream file) throws IOException {
+    private BitmapFont(DataInputStream file) throws IOException {
         height = file.readUnsignedByte();
         for (var character = FIRST; character <= LAST; character++) {
             glyphs.add(new Glyph(file, height));
         }
     }
 
-    static Glyphs text() {
-        return bundled("glyphs-text.gz");
+    static BitmapFont textFont() {
+        return loadResource("glyphs-text.gz");
     }
 
-    static Glyphs title() {
-        return bundled("glyphs-title.gz");
+    static BitmapFont titleFont() {
+        return loadResource("glyphs-title.gz");
     }
 
-    private static Glyphs bundled(String name) {
-        try (var file = Glyphs.class.getResourceAsStream(name)) {
+    private static BitmapFont loadResource(String name) {
+        try (var file = BitmapFont.class.getResourceAsStream(name)) {
             if (file == null) {
                 throw new IllegalStateException(name + " is not in the jar");
             }
             try (var unpacked = new DataInputStream(new GZIPInputStream(file))) {
-                return new Glyphs(unpacked);
+                return new BitmapFont(unpacked);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + name, e);
@@ -69,16 +69,16 @@ final class Glyphs {
         return height;
     }
 
-    Glyph of(int character) {
+    Glyph glyphOf(int character) {
         return glyphs.get((character >= FIRST && character <= LAST ? character : '?') - FIRST);
     }
 
     int width(String text) {
-        return text.codePoints().map(character -> of(character).advance).sum();
+        return text.codePoints().map(character -> glyphOf(character).advance).sum();
     }
 
     /// Shortens the text until it is at most so wide, and marks the cut.
-    String within(String text, int most) {
+    String truncate(String text, int most) {
         if (width(text) <= most) {
             return text;
         }

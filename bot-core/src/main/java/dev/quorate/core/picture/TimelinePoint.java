@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 /// What was seen at one moment of a run.
 ///
 /// - `step`: the step that was verified; 0 before the first, negative if the step was undone
-record Moment(int step, Instant at, Fingerprint seen, Quorum quorum) {
+record TimelinePoint(int step, Instant at, Fingerprint seen, Quorum quorum) {
     private static final String MEMBER = "member/";
 
     /// Counts the voters and the healthy voters in a fingerprint.
-    static Quorum counted(Fingerprint seen) {
+    static Quorum countQuorum(Fingerprint seen) {
         var voters = 0;
         var healthy = 0;
         for (var fact : seen.facts().entrySet()) {
@@ -26,44 +26,44 @@ record Moment(int step, Instant at, Fingerprint seen, Quorum quorum) {
         return new Quorum(voters, healthy);
     }
 
-    boolean isClear() {
+    boolean hasMemberList() {
         return seen.facts().keySet().stream().anyMatch(key -> key.startsWith(MEMBER));
     }
 
     /// Returns the host and port of each member's first peer URL.
-    List<String> places() {
-        return members().map(this::where).toList();
+    List<String> peerAddresses() {
+        return memberIds().map(this::peerAddressOf).toList();
     }
 
     /// A member that replaces another one has its place.
-    Cell cell(String place) {
-        return members()
-                .filter(member -> where(member).equals(place))
+    MemberState stateAt(String place) {
+        return memberIds()
+                .filter(member -> peerAddressOf(member).equals(place))
                 .findFirst()
-                .map(this::state)
-                .orElse(isClear() ? Cell.ABSENT : Cell.UNSEEN);
+                .map(this::stateOfMember)
+                .orElse(hasMemberList() ? MemberState.ABSENT : MemberState.UNSEEN);
     }
 
     /// Extracts `10.0.1.2:2380` from `[http://10.0.1.2:2380, ...] voter`.
-    static String place(String urls) {
+    static String parsePeerAddress(String urls) {
         return urls.replaceFirst("^.*?://", "").replaceFirst("(,.*|] \\w+)$", "");
     }
 
-    private Stream<String> members() {
+    private Stream<String> memberIds() {
         return seen.facts().keySet().stream()
                 .filter(key -> key.startsWith(MEMBER))
                 .map(key -> key.substring(MEMBER.length()));
     }
 
-    private String where(String member) {
-        return place(seen.facts().getOrDefault(MEMBER + member, ""));
+    private String peerAddressOf(String member) {
+        return parsePeerAddress(seen.facts().getOrDefault(MEMBER + member, ""));
     }
 
-    private Cell state(String member) {
+    private MemberState stateOfMember(String member) {
         var healthy = "healthy".equals(seen.facts().get("health/" + member));
         if (seen.facts().getOrDefault(MEMBER + member, "").endsWith(" learner")) {
-            return healthy ? Cell.LEARNER : Cell.LEARNER_DOWN;
+            return healthy ? MemberState.LEARNER : MemberState.LEARNER_DOWN;
         }
-        return healthy ? Cell.HEALTHY : Cell.DOWN;
+        return healthy ? MemberState.HEALTHY : MemberState.DOWN;
     }
 }

@@ -6,40 +6,42 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// One bar of the picture: what was so, from left to right.
-public record Lane(String name, List<Stretch> stretches) {
+public record TimelineLane(String name, List<Segment> stretches) {
     /// A stretch that lasted a moment is still so wide that it can be seen.
     private static final int NARROWEST = 14;
 
     /// `labels` are tried in order until one fits.
-    public record Stretch(int from, int to, Paint paint, List<String> labels) {
-        public Stretch {
+    public record Segment(int from, int to, FillStyle paint, List<String> labels) {
+        public Segment {
             labels = List.copyOf(labels);
         }
     }
 
-    public Lane {
+    public TimelineLane {
         stretches = List.copyOf(stretches);
     }
 
     /// Joins neighbors that look the same.
-    static Lane of(String name, List<Stretch> all) {
-        var joined = new ArrayList<Stretch>();
+    static TimelineLane of(String name, List<Segment> all) {
+        var joined = new ArrayList<Segment>();
         for (var next : all) {
             var goesOn = !joined.isEmpty() && joined.getLast().labels().equals(next.labels());
-            joined.add(goesOn ? new Stretch(joined.removeLast().from(), next.to(), next.paint(), next.labels()) : next);
+            joined.add(goesOn ? new Segment(joined.removeLast().from(), next.to(), next.paint(), next.labels()) : next);
         }
-        return new Lane(name, joined);
+        return new TimelineLane(name, joined);
     }
 
     /// Returns the x of each moment. Those at which something changes are moved apart as far as needed to be seen.
-    static int[] spread(List<Moment> moments, IntPredicate changes, TimeAxis axis) {
+    static int[] spreadPositions(List<TimelinePoint> moments, IntPredicate changes, TimeAxis axis) {
         var last = moments.size() - 1;
         var gap = Math.min(
                 NARROWEST,
                 (axis.right() - axis.left())
                         / Math.max(1, (int)
                                 IntStream.rangeClosed(1, last).filter(changes).count()));
-        var xs = moments.stream().mapToInt(moment -> axis.x(moment.at())).toArray();
+        var xs = moments.stream()
+                .mapToInt(timelinePoint -> axis.toX(timelinePoint.at()))
+                .toArray();
         for (var at = 1; at <= last; at++) {
             xs[at] = Math.max(xs[at], xs[at - 1] + (at > 1 && changes.test(at - 1) ? gap : 0));
         }

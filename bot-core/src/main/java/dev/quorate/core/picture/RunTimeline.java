@@ -12,36 +12,37 @@ import java.util.TreeSet;
 /// The observations of a run, from its approval to its end.
 ///
 /// - `rows`: the host and port of everything that was ever a member
-record Timeline(Progress progress, List<Moment> moments, List<String> rows) {
-    Timeline {
+record RunTimeline(Progress progress, List<TimelinePoint> moments, List<String> rows) {
+    RunTimeline {
         moments = List.copyOf(moments);
         rows = List.copyOf(rows);
     }
 
-    static Timeline of(List<Entry> entries) {
+    static RunTimeline of(List<Entry> entries) {
         var progress = Progress.of(entries);
         var plan = progress.plan();
         var began = progress.permitted().equals(Instant.EPOCH) ? plan.observedAt() : progress.permitted();
-        var moments = new ArrayList<Moment>();
-        moments.add(new Moment(0, began, plan.fingerprint(), Moment.counted(plan.fingerprint())));
+        var moments = new ArrayList<TimelinePoint>();
+        moments.add(new TimelinePoint(0, began, plan.fingerprint(), TimelinePoint.countQuorum(plan.fingerprint())));
         for (var entry : entries) {
             if (entry.event() instanceof RunEvent.Verified(var mark, _, _, var seen, var quorum, _)) {
-                moments.add(new Moment(mark.isBack() ? -mark.step() : mark.step(), entry.at(), seen, quorum));
+                moments.add(new TimelinePoint(mark.isBack() ? -mark.step() : mark.step(), entry.at(), seen, quorum));
             }
         }
         var rows = new TreeSet<String>();
         plan.start()
                 .seats()
-                .forEach(seat -> rows.add(Moment.place(seat.peerUrl().toString())));
-        moments.forEach(moment -> rows.addAll(moment.places()));
-        return new Timeline(progress, moments, List.copyOf(rows));
+                .forEach(seat ->
+                        rows.add(TimelinePoint.parsePeerAddress(seat.peerUrl().toString())));
+        moments.forEach(timelinePoint -> rows.addAll(timelinePoint.peerAddresses()));
+        return new RunTimeline(progress, moments, List.copyOf(rows));
     }
 
     Plan plan() {
         return progress.plan();
     }
 
-    List<Column> columns() {
-        return Column.of(moments, rows);
+    List<TimelineColumn> columns() {
+        return TimelineColumn.of(moments, rows);
     }
 }

@@ -1,12 +1,12 @@
 package dev.quorate.core.picture;
 
 /// A PNG with its alt text and its file name.
-public final class Image {
+public final class PngImage {
     private final byte[] png;
     private final String altText;
     private final String fileName;
 
-    Image(byte[] png, String altText, String fileName) {
+    PngImage(byte[] png, String altText, String fileName) {
         this.png = png.clone();
         this.altText = altText;
         this.fileName = fileName;

@@ -1,7 +1,7 @@
 package dev.quorate.core.picture;
 
 /// How a stretch of a lane is painted. Those of one lane differ in brightness or pattern, not only in color.
-public enum Paint {
+public enum FillStyle {
     GOOD(0xb9ebc8, 0x0b4a22),
     WARNING(0xf2a93b, 0x3d2500),
     BAD(0xb3202c, Canvas.WHITE),
@@ -14,16 +14,16 @@ public enum Paint {
     private final int ground;
     private final int ink;
 
-    Paint(int ground, int ink) {
+    FillStyle(int ground, int ink) {
         this.ground = ground;
         this.ink = ink;
     }
 
-    int ink() {
+    int textColor() {
         return ink;
     }
 
-    int color(int x, int y) {
+    int colorAt(int x, int y) {
         return switch (this) {
             case STRIPED -> (x + y) % 16 < 6 ? 0xf3c846 : ground;
             case CHECKERED -> (x / 8 + y / 8) % 2 == 0 ? 0xf09e85 : ground;
