@@ -42,7 +42,7 @@ final class AdviceCodecs {
         add(
                 module,
                 Remark.class,
-                one -> one.isToldByItsText()
+                one -> one.isDerivableFromText()
                         ? one.text()
                         : new StoredRemark(one.kind(), one.label(), one.words(), one.host()),
                 textOr(

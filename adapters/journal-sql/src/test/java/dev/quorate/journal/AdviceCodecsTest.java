@@ -62,8 +62,8 @@ final class AdviceCodecsTest {
     void a_remark_keeps_a_kind_that_its_text_does_not_tell() {
         assertStoredAs(
                 Remarks.class,
-                new Remarks(
-                        List.of(Remark.of(Remark.Kind.CAUSE, "A."), Remark.about("h", Remark.Kind.LOSES_WRITES, "B."))),
+                new Remarks(List.of(
+                        Remark.of(Remark.Kind.CAUSE, "A."), Remark.aboutHost("h", Remark.Kind.LOSES_WRITES, "B."))),
                 "['Cause: A.',{'kind':'loses-writes','label':'WARNING: ','words':'B.','host':'h'}]");
     }
 

@@ -89,7 +89,7 @@ record CardSummaryRows(Card card) {
     }
 
     private Optional<String> findRemark(Remark.Kind kind) {
-        return plan().typedRemarks().words(kind).findFirst();
+        return plan().typedRemarks().wordsOfKind(kind).findFirst();
     }
 
     private List<CardRow> rowsWhileWaiting() {
@@ -107,7 +107,10 @@ record CardSummaryRows(Card card) {
     private Optional<String> describeReadiness() {
         return Stream.of(
                         findRemark(Remark.Kind.READY),
-                        plan().typedRemarks().of(Remark.Kind.PROVEN).findFirst().map(Remark::text))
+                        plan().typedRemarks()
+                                .ofKind(Remark.Kind.PROVEN)
+                                .findFirst()
+                                .map(Remark::text))
                 .flatMap(Optional::stream)
                 .reduce((tried, proven) -> tried + " " + proven);
     }

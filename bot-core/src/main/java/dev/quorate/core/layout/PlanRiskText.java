@@ -34,7 +34,7 @@ record PlanRiskText(Plan plan) {
             return Optional.of(
                     "All writes since the snapshot" + describeSnapshotAge() + " and any v2 data " + verb + " lost."
                             + plan.typedRemarks()
-                                    .words(Remark.Kind.REVISIONS)
+                                    .wordsOfKind(Remark.Kind.REVISIONS)
                                     .map(" "::concat)
                                     .collect(Collectors.joining()));
         }
@@ -42,14 +42,14 @@ record PlanRiskText(Plan plan) {
                 .map(host -> describeRecoveryLoss(host.value(), verb))
                 .or(() -> describeSingleCopyLoss(verb))
                 .or(() -> plan.typedRemarks()
-                        .words(Remark.Kind.DELETED_KEYS)
+                        .wordsOfKind(Remark.Kind.DELETED_KEYS)
                         .findFirst()
                         .map(_ -> "Most keys were deleted lately. Their values in etcd's history " + verb + " lost."));
     }
 
     private String describeRecoveryLoss(String host, String verb) {
-        if (!plan.sides().isEmpty()) {
-            var others = plan.sides().stream()
+        if (!plan.splitSides().isEmpty()) {
+            var others = plan.splitSides().stream()
                     .map(side -> side.stream().map(Address::value).toList())
                     .filter(side -> !side.contains(host))
                     .flatMap(List::stream)
@@ -58,7 +58,7 @@ record PlanRiskText(Plan plan) {
                     + " missing from the cluster.";
         }
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
-        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
+        var keepsLog = plan.actionsOfType(Action.CommitLog.class).findAny().isPresent()
                 || plan.typedRemarks().has(Remark.Kind.KEEPS_ALL_WRITES, host);
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
@@ -130,7 +130,7 @@ record PlanRiskText(Plan plan) {
     private Optional<String> describeDataSafety() {
         if (describeLoss("").isEmpty()) {
             return Optional.of(
-                    plan.actions(Action.Compact.class).findAny().isPresent()
+                    plan.actionsOfType(Action.Compact.class).findAny().isPresent()
                             ? "Every key keeps its value."
                             : "The cluster keeps its data.");
         }
@@ -148,7 +148,7 @@ record PlanRiskText(Plan plan) {
 
     /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
     private String describeSnapshotAge() {
-        return plan.actions(Action.SendSnapshot.class)
+        return plan.actionsOfType(Action.SendSnapshot.class)
                 .findFirst()
                 .flatMap(send -> parseTimestamp(send.fileName()))
                 .filter(plan.observedAt()::isAfter)
@@ -181,14 +181,14 @@ record PlanRiskText(Plan plan) {
     }
 
     private Optional<String> describeDependents() {
-        return plan.typedRemarks().words(Remark.Kind.DEPENDENTS).findFirst();
+        return plan.typedRemarks().wordsOfKind(Remark.Kind.DEPENDENTS).findFirst();
     }
 
     private Optional<String> describePauses() {
-        var who = plan.actions(Action.Defragment.class).count() == 1
+        var who = plan.actionsOfType(Action.Defragment.class).count() == 1
                 ? "The member answers"
                 : "One member at a time answers";
-        return plan.actions(Action.Defragment.class)
+        return plan.actionsOfType(Action.Defragment.class)
                 .map(Action.Defragment::foretoldMillis)
                 .max(Long::compare)
                 .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");

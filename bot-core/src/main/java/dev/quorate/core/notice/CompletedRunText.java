@@ -53,7 +53,7 @@ public final class CompletedRunText {
 
     private static String listFollowUps(Plan plan) {
         return plan.typedRemarks()
-                .words(Remark.Kind.AFTERWARDS)
+                .wordsOfKind(Remark.Kind.AFTERWARDS)
                 .map(words -> " " + words)
                 .collect(Collectors.joining("\n"));
     }

@@ -86,7 +86,7 @@ public final class HaltedRunText {
     public static String describeFirstAbort(Progress progress) {
         if (progress.plan().isPastRepair(progress.mark().step())) {
             return progress.plan()
-                            .actions(Action.StartDependents.class)
+                            .actionsOfType(Action.StartDependents.class)
                             .findAny()
                             .isPresent()
                     ? " `abort` undoes nothing. It starts the dependent units that can start, and ends the run."

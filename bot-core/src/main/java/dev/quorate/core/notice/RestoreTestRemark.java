@@ -15,7 +15,7 @@ public record RestoreTestRemark(ClusterState seen) {
     public Plan addTo(Plan plan) {
         return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0
                 ? plan
-                : plan.noting(List.of(Remark.of(Remark.Kind.PROVEN, describeLastTest() + ".")));
+                : plan.withMoreRemarks(List.of(Remark.of(Remark.Kind.PROVEN, describeLastTest() + ".")));
     }
 
     private String describeLastTest() {

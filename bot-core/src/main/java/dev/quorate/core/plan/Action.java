@@ -64,14 +64,15 @@ public sealed interface Action {
     record MoveLeader(MemberId from, MemberId to) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.MoveLeader(from, to));
+            return Effects.ofLeaderCall(new Change.MoveLeader(from, to));
         }
     }
 
     record RemoveMember(MemberId member) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.RemoveMember(member), new Fact.Member(member), new Fact.Exit(member));
+            return Effects.ofLeaderCall(
+                    new Change.RemoveMember(member), new Fact.Member(member), new Fact.Exit(member));
         }
     }
 
@@ -93,7 +94,7 @@ public sealed interface Action {
     record Promote(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.Promote(peerUrl), new Fact.Promotion(peerUrl));
+            return Effects.ofLeaderCall(new Change.Promote(peerUrl), new Fact.Promotion(peerUrl));
         }
     }
 
@@ -101,7 +102,7 @@ public sealed interface Action {
     record RemoveAdded(Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None());
+            return Effects.ofLeaderCall(new Change.None());
         }
     }
 
@@ -109,7 +110,7 @@ public sealed interface Action {
     record UpdatePeerUrl(MemberId member, Url peerUrl) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None(), new Fact.Member(member));
+            return Effects.ofLeaderCall(new Change.None(), new Fact.Member(member));
         }
     }
 
@@ -117,7 +118,7 @@ public sealed interface Action {
     record DisarmCorrupt() implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None(), new Fact.Alarms(Alarm.Kind.CORRUPT));
+            return Effects.ofLeaderCall(new Change.None(), new Fact.Alarms(Alarm.Kind.CORRUPT));
         }
     }
 
@@ -125,7 +126,7 @@ public sealed interface Action {
     record DisarmAlarms() implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(
+            return Effects.ofLeaderCall(
                     new Change.None(), new Fact.Alarms(Alarm.Kind.CORRUPT), new Fact.Alarms(Alarm.Kind.NOSPACE));
         }
     }
@@ -134,7 +135,7 @@ public sealed interface Action {
     record DisarmNoSpace() implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofCall(new Change.None(), new Fact.Alarms(Alarm.Kind.NOSPACE));
+            return Effects.ofLeaderCall(new Change.None(), new Fact.Alarms(Alarm.Kind.NOSPACE));
         }
     }
 
@@ -143,7 +144,7 @@ public sealed interface Action {
     record Compact(Url endpoint, long revision) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofDatabase(endpoint, Pace.COPIES_DATA);
+            return Effects.ofDatabaseCall(endpoint, Pace.COPIES_DATA);
         }
     }
 
@@ -154,7 +155,7 @@ public sealed interface Action {
     record Defragment(MemberId member, Url endpoint, MemberId heir, long foretoldMillis) implements OnCluster {
         @Override
         public Effects effects() {
-            return Effects.ofDatabase(endpoint, Pace.BLOCKS_MEMBER);
+            return Effects.ofDatabaseCall(endpoint, Pace.BLOCKS_MEMBER);
         }
 
         /// Returns the actions that carry it out now. A blocked leader would hold up every client's leases.
@@ -186,7 +187,7 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFence(host, new Change.Stop(member))
-                    .explaining(new Fact.Host(host), new Fact.Member(member));
+                    .withExplainedFacts(new Fact.Host(host), new Fact.Member(member));
         }
     }
 
@@ -194,7 +195,7 @@ public sealed interface Action {
     record UnmaskAndStart(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofUnit(
+            return Effects.ofUnitChange(
                     host, new Change.None(), Pace.LOADS_DATA, new Lifecycle.Resumed(), new Probe.Reload(host));
         }
     }
@@ -203,7 +204,7 @@ public sealed interface Action {
     record SetAside(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host,
                     Pace.PROMPT,
                     new Probe.MovableData(host, dataDirectory),
@@ -215,7 +216,7 @@ public sealed interface Action {
     record PutBack(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
+            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
         }
     }
 
@@ -223,7 +224,7 @@ public sealed interface Action {
     record Mount(Address host, String directory, boolean byUnit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT);
+            return Effects.ofFileChange(host, Pace.PROMPT);
         }
     }
 
@@ -231,7 +232,7 @@ public sealed interface Action {
     record ChangeOwner(Address host, String dataDirectory, String owner) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host, Pace.PROMPT, new Probe.User(host, owner), new Probe.Directory(host, dataDirectory));
         }
     }
@@ -240,14 +241,14 @@ public sealed interface Action {
     record WriteDropIn(Address host, String unit, String path, String content) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Directory(host, Effects.folderOf(path)));
+            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Directory(host, Effects.folderOf(path)));
         }
     }
 
     record RemoveDropIn(Address host, String unit, String path) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT);
+            return Effects.ofFileChange(host, Pace.PROMPT);
         }
     }
 
@@ -255,7 +256,7 @@ public sealed interface Action {
     record WriteSettings(Address host, String path, String owner, String content) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host,
                     Pace.PROMPT,
                     new Probe.RootsDirectory(host, Effects.folderOf(path)),
@@ -266,7 +267,7 @@ public sealed interface Action {
     record RemoveSettings(Address host, String path) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT);
+            return Effects.ofFileChange(host, Pace.PROMPT);
         }
     }
 
@@ -274,7 +275,7 @@ public sealed interface Action {
     record MoveManifest(Address host, String from, String to) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host,
                     Pace.PROMPT,
                     new Probe.Directory(host, Effects.folderOf(from)),
@@ -286,7 +287,7 @@ public sealed interface Action {
     record Disable(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofBoot(host, unit, new Lifecycle.LeftToKubelet());
+            return Effects.ofBootChange(host, unit, new Lifecycle.LeftToKubelet());
         }
     }
 
@@ -294,7 +295,7 @@ public sealed interface Action {
     record Enable(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofBoot(host, unit, new Lifecycle.HandedToKubelet());
+            return Effects.ofBootChange(host, unit, new Lifecycle.HandedToKubelet());
         }
     }
 
@@ -303,7 +304,7 @@ public sealed interface Action {
     record CopyData(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host,
                     Pace.COPIES_DATA,
                     new Probe.WritableData(host, dataDirectory),
@@ -317,7 +318,7 @@ public sealed interface Action {
     record CommitLog(Address host, String dataDirectory) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.WritableData(host, dataDirectory));
+            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.WritableData(host, dataDirectory));
         }
     }
 
@@ -326,13 +327,13 @@ public sealed interface Action {
     record BackUpData(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                             host,
                             Pace.COPIES_DATA,
                             new Probe.WritableData(host, dataDirectory),
                             new Probe.BackupTool(host),
                             new Need.SpaceForCopy(host))
-                    .explaining();
+                    .withExplainedFacts();
         }
     }
 
@@ -342,7 +343,7 @@ public sealed interface Action {
     record UnmaskAndReload(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Reload(host));
+            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Reload(host));
         }
     }
 
@@ -350,7 +351,7 @@ public sealed interface Action {
     record Reload(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Reload(host));
+            return Effects.ofFileChange(host, Pace.PROMPT, new Probe.Reload(host));
         }
     }
 
@@ -388,7 +389,7 @@ public sealed interface Action {
 
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT);
+            return Effects.ofFileChange(host, Pace.PROMPT);
         }
     }
 
@@ -456,7 +457,7 @@ public sealed interface Action {
             implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                     host,
                     Pace.COPIES_DATA,
                     new Probe.WritableData(host, dataDirectory),
@@ -500,13 +501,13 @@ public sealed interface Action {
 
         @Override
         public Effects effects() {
-            return Effects.ofFiles(
+            return Effects.ofFileChange(
                             host,
                             Pace.COPIES_DATA,
                             new Probe.User(host, owner),
                             new Probe.RestoreTool(host, dataDirectory, program, owner),
                             new Need.Newcomer(peerUrl))
-                    .explaining(new Fact.Host(host), new Fact.Identity());
+                    .withExplainedFacts(new Fact.Host(host), new Fact.Identity());
         }
     }
 }

@@ -60,7 +60,7 @@ public record Ask(
 
     /// The request as one would type it.
     public String words(Phrase phrase) {
-        return phrase.filled(new TreeMap<>(slots))
+        return phrase.fillSlots(new TreeMap<>(slots))
                 + reason.map(why -> " because " + why).orElse("");
     }
 

@@ -40,11 +40,12 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(
+            return checkOnHost(
                     seen,
                     host,
                     found -> found.fingerprint(KeyPair::current).equals(fingerprint)
-                            ? Verdict.holds("the certificates on " + host + " end on " + end(found, KeyPair::current))
+                            ? Verdict.holds("the certificates on " + host + " end on "
+                                    + describeExpiry(found, KeyPair::current))
                             : Verdict.not("the certificates on " + host + " are not those that the plan found"));
         }
     }
@@ -57,7 +58,7 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(
+            return checkOnHost(
                     seen,
                     host,
                     found -> found.hasStaged() == present
@@ -77,7 +78,7 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(seen, host, found -> {
+            return checkOnHost(seen, host, found -> {
                 if (!found.hasStaged()) {
                     return Verdict.never("the new certificates on " + host + " are gone");
                 }
@@ -85,10 +86,10 @@ public sealed interface CertificateCheck extends Check {
                         && !found.fingerprint(KeyPair::stagedOrCurrent).equals(fingerprint)) {
                     return Verdict.never("the new certificates on " + host + " have changed since the plan was made");
                 }
-                return judged(
+                return toVerdict(
                         new CertificateValidator(seen, host, found).checkStaged(),
                         "the new certificates on " + host + " are in order, and end on "
-                                + end(found, KeyPair::stagedOrCurrent));
+                                + describeExpiry(found, KeyPair::stagedOrCurrent));
             });
         }
     }
@@ -102,15 +103,16 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(
+            return checkOnHost(
                     seen,
                     host,
                     found -> found.hasStaged()
                                     || found.fingerprint(KeyPair::current).equals(oldFingerprint)
                             ? Verdict.not("the new certificates are not in place on " + host)
-                            : judged(
+                            : toVerdict(
                                     new CertificateValidator(seen, host, found).checkCurrent(),
-                                    "the certificates on " + host + " now end on " + end(found, KeyPair::current)));
+                                    "the certificates on " + host + " now end on "
+                                            + describeExpiry(found, KeyPair::current)));
         }
     }
 
@@ -129,13 +131,13 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(
+            return checkOnHost(
                     seen,
                     host,
-                    found -> judged(
+                    found -> toVerdict(
                             new CertificateValidator(seen, host, found).checkReplaced(),
                             "the certificates on " + host + " are in order, and end on "
-                                    + end(found, KeyPair::current)));
+                                    + describeExpiry(found, KeyPair::current)));
         }
     }
 
@@ -148,7 +150,7 @@ public sealed interface CertificateCheck extends Check {
         @Override
         public String words() {
             return "new connections to the "
-                    + ports.stream().map(Served::name).collect(Collectors.joining(" and the ")) + " of " + host
+                    + ports.stream().map(Served::describePort).collect(Collectors.joining(" and the ")) + " of " + host
                     + " get the new certificate";
         }
 
@@ -159,7 +161,7 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return at(
+            return checkOnHost(
                     seen,
                     host,
                     found -> ports.stream()
@@ -167,14 +169,14 @@ public sealed interface CertificateCheck extends Check {
                             .findFirst()
                             .map(port -> Verdict.not(
                                     found.stalePorts().contains(port)
-                                            ? "etcd on " + host + " needs a restart by hand: its " + name(port)
+                                            ? "etcd on " + host + " needs a restart by hand: its " + describePort(port)
                                                     + " still shows another certificate than its file has"
-                                            : "the " + name(port) + " of " + host
+                                            : "the " + describePort(port) + " of " + host
                                                     + " shows no certificate to a new connection"))
                             .orElseGet(() -> Verdict.holds(words())));
         }
 
-        private static String name(Use port) {
+        private static String describePort(Use port) {
             return port.isBetweenMembers() ? "peer port" : "client port";
         }
     }
@@ -225,15 +227,15 @@ public sealed interface CertificateCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return switch (verdict(seen)) {
+            return switch (judgeElection(seen)) {
                 case StartVerdict.Safe _, StartVerdict.Final _ -> Verdict.holds(words());
-                case StartVerdict.Unsafe unsafe -> Verdict.never(Looking.clause(unsafe.why()));
-                case StartVerdict.Unknown unknown -> Verdict.not(Looking.clause(unknown.why()));
+                case StartVerdict.Unsafe unsafe -> Verdict.never(VerdictFactory.dropFinalPeriod(unsafe.why()));
+                case StartVerdict.Unknown unknown -> Verdict.not(VerdictFactory.dropFinalPeriod(unknown.why()));
             };
         }
 
         /// Data that grows proves a quorum which only the bot cannot reach.
-        public StartVerdict verdict(ClusterState seen) {
+        public StartVerdict judgeElection(ClusterState seen) {
             if (seen.health() instanceof ClusterHealth.Clear
                     || !Copies.growing(seen).isEmpty()) {
                 return new StartVerdict.Safe();
@@ -248,8 +250,8 @@ public sealed interface CertificateCheck extends Check {
         }
     }
 
-    private static Verdict at(ClusterState seen, Address host, Function<HostCertificates, Verdict> question) {
-        return Looking.atUnit(
+    private static Verdict checkOnHost(ClusterState seen, Address host, Function<HostCertificates, Verdict> question) {
+        return VerdictFactory.withUnit(
                 seen,
                 host,
                 _ -> seen.exam()
@@ -261,7 +263,7 @@ public sealed interface CertificateCheck extends Check {
                         .orElseGet(() -> Verdict.not("I cannot read the certificates on " + host)));
     }
 
-    private static Verdict judged(Optional<Fault> fault, String proof) {
+    private static Verdict toVerdict(Optional<Fault> fault, String proof) {
         return fault.map(found -> switch (found.kind()) {
                     case AUTHORITY -> Verdict.never(found.why() + ". " + NO_NEW_AUTHORITY);
                     case PASSING -> Verdict.not(found.why());
@@ -270,7 +272,8 @@ public sealed interface CertificateCheck extends Check {
                 .orElseGet(() -> Verdict.holds(proof));
     }
 
-    private static String end(HostCertificates found, Function<KeyPair, HostCertificates.CertificateFile> which) {
+    private static String describeExpiry(
+            HostCertificates found, Function<KeyPair, HostCertificates.CertificateFile> which) {
         return found.earliestExpiry(which).map(Utc::date).orElse("an unknown day");
     }
 }

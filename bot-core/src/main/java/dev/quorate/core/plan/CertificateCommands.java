@@ -13,12 +13,12 @@ final class CertificateCommands {
     static List<String> of(Action.OnCertificates action) {
         var kept = "." + action.suffix();
         Stream<String> lines = switch (action) {
-            case Action.RenewWithKubeadm(_, var files, _, var folder) -> withKubeadm(files, folder);
+            case Action.RenewWithKubeadm(_, var files, _, var folder) -> kubeadmCommands(files, folder);
             case Action.RenewWithCommand(_, _, _, var command, var variables) ->
                 Stream.of(variables.entrySet().stream()
                                 .map(one -> one.getKey() + "=" + one.getValue() + " ")
                                 .collect(Collectors.joining("", "env ", ""))
-                        + "sh -c " + quoted(quoted(command)));
+                        + "sh -c " + shellQuote(shellQuote(command)));
             case Action.DiscardCertificates(_, var files, _) ->
                 files.stream().map(file -> "rm -f " + file + TlsFiles.STAGED);
             case Action.InstallCertificates(_, var files, _, _) ->
@@ -31,7 +31,7 @@ final class CertificateCommands {
         return lines.map(line -> "ssh " + action.host() + " sudo " + line).toList();
     }
 
-    private static Stream<String> withKubeadm(List<String> files, String folder) {
+    private static Stream<String> kubeadmCommands(List<String> files, String folder) {
         var work = "/tmp/renewal";
         var lines = new ArrayList<>(List.of(
                 "mkdir -m 0700 " + work + " " + work + "/etcd",
@@ -46,7 +46,7 @@ final class CertificateCommands {
         return lines.stream();
     }
 
-    private static String quoted(String word) {
+    private static String shellQuote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 }

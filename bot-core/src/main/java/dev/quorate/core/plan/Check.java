@@ -18,7 +18,7 @@ public sealed interface Check
                 RestartCheck,
                 SpaceCheck {
     /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
-    /// because a digest covers `HashedWords` instead.
+    /// because a digest covers `HashedCheckText` instead.
     String words();
 
     Verdict on(ClusterState seen);

@@ -31,7 +31,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMember(
+            return VerdictFactory.withMember(
                     seen,
                     member,
                     (health, found) -> health.health().get(member) instanceof ClusterHealth.Down(var why)
@@ -70,8 +70,10 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
-                    seen, health -> Looking.holdsIf(health.leader().equals(member), Looking.leader(health)));
+            return VerdictFactory.withQuorum(
+                    seen,
+                    health -> VerdictFactory.holdsIf(
+                            health.leader().equals(member), VerdictFactory.describeLeader(health)));
         }
     }
 
@@ -84,10 +86,11 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
-                    health -> Looking.holdsIf(
-                            !health.leader().isNobody() && !health.leader().equals(member), Looking.leader(health)));
+                    health -> VerdictFactory.holdsIf(
+                            !health.leader().isNobody() && !health.leader().equals(member),
+                            VerdictFactory.describeLeader(health)));
         }
     }
 
@@ -99,12 +102,12 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.member(member).isEmpty()
                             ? Verdict.holds(
                                     "member removed; " + health.members().size() + " left")
-                            : Verdict.not(Looking.name(health, member) + " is still a member"));
+                            : Verdict.not(VerdictFactory.describeMember(health, member) + " is still a member"));
         }
     }
 
@@ -117,7 +120,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .filter(member -> member.learner() == learner)
@@ -142,11 +145,11 @@ public sealed interface ClusterCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return seen.health() instanceof ClusterHealth.NoQuorum
-                    ? byItsOwnList(seen)
+                    ? checkLocalLists(seen)
                     : new Joined(peerUrl, false).on(seen);
         }
 
-        private Verdict byItsOwnList(ClusterState seen) {
+        private Verdict checkLocalLists(ClusterState seen) {
             return seen.answered().stream()
                     .filter(view -> view.reading() instanceof EndpointView.NotCurrent(_, var members)
                             && members.stream().anyMatch(member -> member.hasPeerUrl(peerUrl)))
@@ -166,7 +169,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .map(member ->
@@ -184,10 +187,11 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMemberAt(seen, peerUrl, (health, member) -> answers(seen, health, member));
+            return VerdictFactory.withMemberAt(
+                    seen, peerUrl, (health, member) -> checkMemberAnswers(seen, health, member));
         }
 
-        private Verdict answers(ClusterState seen, ClusterHealth.Clear health, Member member) {
+        private Verdict checkMemberAnswers(ClusterState seen, ClusterHealth.Clear health, Member member) {
             if (health.health().get(member.id()) instanceof ClusterHealth.Healthy(var evidence, var version, _)) {
                 return Verdict.holds(host + " answers, etcd " + version + ", " + evidence.line());
             }
@@ -198,10 +202,10 @@ public sealed interface ClusterCheck extends Check {
             return stranger.isPresent()
                     ? Verdict.never(stranger.get().endpoint() + " answers as "
                             + stranger.get().status().memberId() + ", not as " + member.id())
-                    : Verdict.not(host + " does not answer yet" + state(seen));
+                    : Verdict.not(host + " does not answer yet" + describeUnitState(seen));
         }
 
-        private String state(ClusterState seen) {
+        private String describeUnitState(ClusterState seen) {
             return seen.unit(host)
                     .map(found -> "; " + unit + " is " + found.activeState() + " (" + found.subState() + ")"
                             + (found.restarts() > 0 ? ", restarted " + found.restarts() + " times" : ""))
@@ -221,7 +225,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, health -> {
+            return VerdictFactory.withQuorum(seen, health -> {
                 var learner = health.withPeerUrl(peerUrl).flatMap(member -> seen.answeringAs(member.id()));
                 var leader = seen.answeringAs(health.leader());
                 if (learner.isEmpty() || leader.isEmpty()) {
@@ -231,7 +235,7 @@ public sealed interface ClusterCheck extends Check {
                         0,
                         leader.get().status().appliedIndex()
                                 - learner.get().status().appliedIndex());
-                return Looking.holdsIf(
+                return VerdictFactory.holdsIf(
                         behind < entriesBehind, "the learner is " + behind + " entries behind the leader");
             });
         }
@@ -246,14 +250,14 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, this::on);
+            return VerdictFactory.withQuorum(seen, this::checkHealth);
         }
 
-        Verdict on(ClusterHealth.Clear health) {
+        Verdict checkHealth(ClusterHealth.Clear health) {
             var quorum = health.quorum();
             if (quorum.voters() != voters || health.members().size() != voters) {
                 return Verdict.not("I expected " + Amounts.count(voters, "voter") + ", but the members are "
-                        + Looking.members(health));
+                        + VerdictFactory.describeMembers(health));
             }
             if (quorum.healthy() < voters) {
                 return Verdict.not(quorum.words());
@@ -263,7 +267,7 @@ public sealed interface ClusterCheck extends Check {
             }
             return health.revision() >= revision
                     ? Verdict.holds(quorum.words() + ", revision " + health.revision() + ", leader "
-                            + Looking.name(health, health.leader()))
+                            + VerdictFactory.describeMember(health, health.leader()))
                     : Verdict.never("the revision went back from " + revision + " to " + health.revision());
         }
     }
@@ -277,19 +281,19 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.members().size() == 1
                                     && health.members().getFirst().id().equals(member)
                                     && health.quorum().healthy() == 1
-                            ? Verdict.holds(Looking.name(health, member) + " is the only member and healthy, revision "
-                                    + health.revision())
-                            : Verdict.not(health.quorum().words() + "; the members are " + Looking.members(health)
-                                    + leftover(health)));
+                            ? Verdict.holds(VerdictFactory.describeMember(health, member)
+                                    + " is the only member and healthy, revision " + health.revision())
+                            : Verdict.not(health.quorum().words() + "; the members are "
+                                    + VerdictFactory.describeMembers(health) + explainLeftoverLearner(health)));
         }
 
         /// Explains how to remove a leftover learner, which the lone voter is able to do.
-        private static String leftover(ClusterHealth.Clear health) {
+        private static String explainLeftoverLearner(ClusterHealth.Clear health) {
             return health.learners().stream()
                     .findFirst()
                     .map(learner -> "; etcd has kept a learner (" + VersionEffect.LONE_START_KEEPS_LEARNER.source()
@@ -307,7 +311,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.quorum().healthy() >= atLeast
                                     && health.quorum().holds()
@@ -341,7 +345,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMember(
+            return VerdictFactory.withMember(
                     seen,
                     member,
                     (_, found) -> found.peerUrls().equals(List.of(peerUrl))

@@ -19,9 +19,9 @@ public final class Commands {
     /// Returns the commands of a whole step: the action, then the check that proves it, with its wait. `via` is a
     /// healthy endpoint for etcdctl, and `generation` is that of the members.
     public static List<String> of(Step step, Url via, Generation generation) {
-        var etcdctl = new Etcdctl(via, generation);
-        var commands = new ArrayList<>(step.changes() ? of(step.action(), etcdctl) : List.<String>of());
-        commands.addAll(proof(step.after(), etcdctl));
+        var etcdctl = new EtcdctlCommands(via, generation);
+        var commands = new ArrayList<>(step.changes() ? commandsForAction(step.action(), etcdctl) : List.<String>of());
+        commands.addAll(commandsForCheck(step.after(), etcdctl));
         return commands;
     }
 
@@ -42,7 +42,7 @@ public final class Commands {
         return commands;
     }
 
-    private static List<String> proof(Check check, Etcdctl etcdctl) {
+    private static List<String> commandsForCheck(Check check, EtcdctlCommands etcdctl) {
         return switch (check) {
             case Check.Anything _ -> List.of();
             case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _ -> List.of();
@@ -50,212 +50,220 @@ public final class Commands {
                     DataCheck.DownWithoutMore _,
                     ClusterCheck.Leads _,
                     ClusterCheck.LedByAnother _,
-                    ClusterCheck.CaughtUp _ -> List.of(etcdctl.status());
+                    ClusterCheck.CaughtUp _ -> List.of(etcdctl.statusCommand());
             case ClusterCheck.Absent _, ClusterCheck.Joined _, ClusterCheck.Listed _, ClusterCheck.NobodyAt _ ->
-                List.of(etcdctl.members());
+                List.of(etcdctl.memberListCommand());
             case ClusterCheck.StandsAlone _, DataCheck.WritesAlone _, ClusterCheck.PeerUrlIs _ ->
-                List.of(etcdctl.members());
+                List.of(etcdctl.memberListCommand());
             case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _, RecoveryCheck.ServesOrDenies _ ->
-                List.of(etcdctl.status());
-            case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
-            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ -> List.of(etcdctl.status());
+                List.of(etcdctl.statusCommand());
+            case RecoveryCheck.StartedWith(var settings) -> commandsForCheck(settings, etcdctl);
+            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ ->
+                List.of(etcdctl.statusCommand());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
             case SpaceCheck.MayBlock _,
                     SpaceCheck.Shrunk _,
                     SpaceCheck.BelowQuota _,
                     SpaceCheck.Replayed _,
-                    SpaceCheck.FitsQuota _ -> List.of(etcdctl.status());
+                    SpaceCheck.FitsQuota _ -> List.of(etcdctl.statusCommand());
             case SpaceCheck.Compacted _ -> List.of();
-            case SpaceCheck.Disarmed _ -> List.of(etcdctl.says("alarm list"));
-            case SpaceCheck.TakesWrites _ -> List.of(etcdctl.says("lease grant 60"));
-            case RestartCheck.ComesBack _, RestartCheck.Steady _ -> List.of(etcdctl.status());
-            case RestartCheck.Resumed(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState"));
+            case SpaceCheck.Disarmed _ -> List.of(etcdctl.command("alarm list"));
+            case SpaceCheck.TakesWrites _ -> List.of(etcdctl.command("lease grant 60"));
+            case RestartCheck.ComesBack _, RestartCheck.Steady _ -> List.of(etcdctl.statusCommand());
+            case RestartCheck.Resumed(var host, var unit) ->
+                List.of(systemctlShow(host, unit, "LoadState,ActiveState"));
             case RestartCheck.DependentsRun run ->
                 run.units().stream()
-                        .map(unit -> show(run.host(), forTwoShells(unit), "ActiveState"))
+                        .map(unit -> systemctlShow(run.host(), escapeTwice(unit), "ActiveState"))
                         .toList();
             case CureCheck.OwnedBy _, CertificateCheck _ -> List.of();
-            case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
+            case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.pingCommand());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);
-            case HostCheck.DataEntry(var host, var directory, _) -> List.of(sudo(host, "ls -A " + directory));
-            case HostCheck.Runs(var host, var unit) -> List.of(show(host, unit, "ActiveState,MainPID"));
+            case HostCheck.DataEntry(var host, var directory, _) ->
+                List.of(sudoOverSsh(host, "ls -A " + directory));
+            case HostCheck.Runs(var host, var unit) -> List.of(systemctlShow(host, unit, "ActiveState,MainPID"));
             case HostCheck.HoldsLog(var host, var directory, _) ->
-                List.of(sudo(host, "ls -A " + directory + "/member/wal"));
+                List.of(sudoOverSsh(host, "ls -A " + directory + "/member/wal"));
             case ClusterCheck.AllHealthy _,
                     RecoveryCheck.AllBack _,
                     RecoveryCheck.Reached _,
-                    ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
-            case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashes());
+                    ClusterCheck.HealthyVoters _ -> List.of(etcdctl.healthCommand());
+            case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashCommand());
             case DataCheck.LogCommitted _,
                     RecoveryCheck.Reproducible _,
                     RecoveryCheck.SelfPromoted _,
                     RecoveryCheck.FurthestOfSide _ -> List.of();
-            case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.says("alarm list"));
-            case HostCheck.Fenced(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState,MainPID"));
-            case HostCheck.Unmasked(var host, var unit) -> List.of(show(host, unit, "LoadState"));
-            case HostCheck.Cleared(var host, var unit) -> List.of(show(host, unit, "LoadState,DropInPaths"));
-            case HostCheck.NoData(var host, var directory) -> List.of(sudo(host, "ls -A " + directory));
-            case HostCheck.NothingAside(var host, var directory, _) -> List.of(sudo(host, "ls -A " + directory));
+            case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.command("alarm list"));
+            case HostCheck.Fenced(var host, var unit) ->
+                List.of(systemctlShow(host, unit, "LoadState,ActiveState,MainPID"));
+            case HostCheck.Unmasked(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState"));
+            case HostCheck.Cleared(var host, var unit) -> List.of(systemctlShow(host, unit, "LoadState,DropInPaths"));
+            case HostCheck.NoData(var host, var directory) -> List.of(sudoOverSsh(host, "ls -A " + directory));
+            case HostCheck.NothingAside(var host, var directory, _) ->
+                List.of(sudoOverSsh(host, "ls -A " + directory));
             case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);
-            case HostCheck.RivalManifest(var host, _, _) -> List.of(sudo(host, "ls " + Container.MANIFESTS));
+            case HostCheck.RivalManifest(var host, _, _) ->
+                List.of(sudoOverSsh(host, "ls " + Container.MANIFESTS));
             case HostCheck.DropInGone(var host, var path) -> List.of("ssh " + host + " test ! -e " + path);
-            case HostCheck.Computed(var host, var unit, _, _, _, _) -> computed(host, unit);
+            case HostCheck.Computed(var host, var unit, _, _, _, _) -> showUnitSettings(host, unit);
             case ClusterCheck.Answers(var host, _, _) ->
                 List.of("until curl -fsm 2 " + etcdctl.via().scheme() + "://" + host + ":"
                         + etcdctl.via().port() + "/health; do sleep 0.05; done");
             case HostCheck.RestartsFromLog(var host, _, _, var settings) ->
                 List.of(
-                        sudo(host, "systemctl cat " + settings.unit()),
-                        show(host, settings.unit(), "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
+                        sudoOverSsh(host, "systemctl cat " + settings.unit()),
+                        systemctlShow(host, settings.unit(), "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
         };
     }
 
-    private static List<String> computed(Address host, String unit) {
+    private static List<String> showUnitSettings(Address host, String unit) {
         return List.of(
                 "ssh " + host + " journalctl -q _PID=1 -u " + unit + " -n 20",
-                show(host, unit, "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
+                systemctlShow(host, unit, "DropInPaths,NeedDaemonReload,Environment,ExecStart"));
     }
 
-    private static String show(Address host, String unit, String properties) {
+    private static String systemctlShow(Address host, String unit, String properties) {
         return "ssh " + host + " systemctl show " + unit + " -p " + properties;
     }
 
-    private static List<String> of(Action action, Etcdctl etcdctl) {
+    private static List<String> commandsForAction(Action action, EtcdctlCommands etcdctl) {
         return switch (action) {
-            case Action.Look _ -> List.of(etcdctl.status());
+            case Action.Look _ -> List.of(etcdctl.statusCommand());
             case Action.SaveSnapshot(var from, var file) ->
-                List.of(new Etcdctl(from, etcdctl.generation()).says("snapshot save " + file));
-            case Action.MoveLeader(_, var to) -> List.of(etcdctl.says("move-leader " + to));
-            case Action.RemoveMember(var id) -> List.of(etcdctl.says("member remove " + id));
-            case Action.AddLearner(var url) -> List.of(etcdctl.says("member add --learner NEW --peer-urls=" + url));
-            case Action.AddVoter(var url) -> List.of(etcdctl.adds("NEW", url));
-            case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.updates(id, url));
-            case Action.Promote _ -> List.of(etcdctl.says("member promote NEW_ID"));
+                List.of(new EtcdctlCommands(from, etcdctl.generation()).command("snapshot save " + file));
+            case Action.MoveLeader(_, var to) -> List.of(etcdctl.command("move-leader " + to));
+            case Action.RemoveMember(var id) -> List.of(etcdctl.command("member remove " + id));
+            case Action.AddLearner(var url) -> List.of(etcdctl.command("member add --learner NEW --peer-urls=" + url));
+            case Action.AddVoter(var url) -> List.of(etcdctl.memberAddCommand("NEW", url));
+            case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.memberUpdateCommand(id, url));
+            case Action.Promote _ -> List.of(etcdctl.command("member promote NEW_ID"));
             case Action.Compact(var at, var revision) ->
-                List.of(new Etcdctl(at, etcdctl.generation())
-                        .says("--command-timeout=30m compaction --physical " + revision));
+                List.of(new EtcdctlCommands(at, etcdctl.generation())
+                        .command("--command-timeout=30m compaction --physical " + revision));
             case Action.Defragment one ->
-                List.of(new Etcdctl(one.endpoint(), etcdctl.generation()).says("--command-timeout=30m defrag"));
+                List.of(new EtcdctlCommands(one.endpoint(), etcdctl.generation())
+                        .command("--command-timeout=30m defrag"));
             case Action.DisarmCorrupt _, Action.DisarmAlarms _, Action.DisarmNoSpace _ ->
-                List.of(etcdctl.says("alarm disarm"));
-            case Action.RemoveAdded _ -> List.of(etcdctl.says("member remove NEW_ID"));
-            case Action.OnHost onHost -> onHost(onHost);
+                List.of(etcdctl.command("alarm disarm"));
+            case Action.RemoveAdded _ -> List.of(etcdctl.command("member remove NEW_ID"));
+            case Action.OnHost onHost -> commandsOnHost(onHost);
         };
     }
 
-    private static List<String> onHost(Action.OnHost action) {
+    private static List<String> commandsOnHost(Action.OnHost action) {
         var at = action.host();
         return switch (action) {
             case Action.Disable(_, var unit)
             when Container.isKubelet(unit) ->
-                List.of(sudo(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED));
+                List.of(sudoOverSsh(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED));
             case Action.Enable(_, var unit)
             when Container.isKubelet(unit) ->
-                List.of(sudo(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST));
+                List.of(sudoOverSsh(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST));
             case Action.RemoveDropIn(_, var unit, var path)
             when Container.isKubelet(unit) ->
-                List.of(sudo(at, "umount " + Container.MANIFEST), sudo(at, "rm -f " + path));
-            case Action.Fence(_, var unit) -> stop(at, unit);
-            case Action.StopMember(_, var unit, _) -> stop(at, unit);
+                List.of(sudoOverSsh(at, "umount " + Container.MANIFEST), sudoOverSsh(at, "rm -f " + path));
+            case Action.Fence(_, var unit) -> stopCommands(at, unit);
+            case Action.StopMember(_, var unit, _) -> stopCommands(at, unit);
             case Action.UnmaskAndStart(_, var unit) ->
                 List.of(
-                        sudo(at, Mask.remove(unit)),
-                        sudo(at, "systemctl daemon-reload"),
-                        sudo(at, "systemctl start --no-block " + unit));
+                        sudoOverSsh(at, Mask.unmaskCommand(unit)),
+                        sudoOverSsh(at, "systemctl daemon-reload"),
+                        sudoOverSsh(at, "systemctl start --no-block " + unit));
             case Action.SetAside(_, var directory, var suffix) ->
                 List.of(
-                        sudo(at, "mv -T " + directory + "/member " + directory + "/member." + suffix),
-                        sudo(at, "mv -T " + directory + "/proxy " + directory + "/proxy." + suffix));
+                        sudoOverSsh(at, "mv -T " + directory + "/member " + directory + "/member." + suffix),
+                        sudoOverSsh(at, "mv -T " + directory + "/proxy " + directory + "/proxy." + suffix));
             case Action.PutBack(_, var directory, var suffix) ->
                 List.of(
-                        sudo(at, "mv -T " + directory + "/member." + suffix + " " + directory + "/member"),
-                        sudo(at, "mv -T " + directory + "/proxy." + suffix + " " + directory + "/proxy"));
+                        sudoOverSsh(at, "mv -T " + directory + "/member." + suffix + " " + directory + "/member"),
+                        sudoOverSsh(at, "mv -T " + directory + "/proxy." + suffix + " " + directory + "/proxy"));
             case Action.WriteDropIn(_, _, var path, var content) ->
-                List.of(sudo(at, "install -D -m 0644 /dev/stdin " + path) + " <<'END'\n" + content + "END");
-            case Action.RemoveDropIn(_, _, var path) -> List.of(sudo(at, "rm -f " + path));
+                List.of(sudoOverSsh(at, "install -D -m 0644 /dev/stdin " + path) + " <<'END'\n" + content + "END");
+            case Action.RemoveDropIn(_, _, var path) -> List.of(sudoOverSsh(at, "rm -f " + path));
             case Action.UnmaskAndReload(_, var unit) ->
                 List.of(
-                        sudo(at, Mask.remove(unit)),
-                        sudo(at, "systemctl daemon-reload"),
-                        sudo(at, "systemd-analyze verify --man=no " + unit));
+                        sudoOverSsh(at, Mask.unmaskCommand(unit)),
+                        sudoOverSsh(at, "systemctl daemon-reload"),
+                        sudoOverSsh(at, "systemd-analyze verify --man=no " + unit));
             case Action.Mount(_, var directory, var byUnit) ->
-                List.of(sudo(at, (byUnit ? "systemctl start " : "mount ") + directory));
+                List.of(sudoOverSsh(at, (byUnit ? "systemctl start " : "mount ") + directory));
             case Action.ChangeOwner(_, var directory, var owner) ->
                 List.of(
-                        sudo(at, "chown -h " + owner + ": " + directory),
-                        sudo(at, "chown -hR " + owner + ": " + directory + "/member"));
+                        sudoOverSsh(at, "chown -h " + owner + ": " + directory),
+                        sudoOverSsh(at, "chown -hR " + owner + ": " + directory + "/member"));
             case Action.StartDependents(_, var units, _) ->
                 units.stream()
-                        .map(unit -> sudo(at, "systemctl start --no-block " + ALONE + forTwoShells(unit)))
+                        .map(unit -> sudoOverSsh(at, "systemctl start --no-block " + ALONE + escapeTwice(unit)))
                         .toList();
-            case Action.Reload _ -> List.of(sudo(at, "systemctl daemon-reload"));
-            case Action.Starts start -> List.of(sudo(at, "systemctl start --no-block " + start.unit()));
+            case Action.Reload _ -> List.of(sudoOverSsh(at, "systemctl daemon-reload"));
+            case Action.Starts start -> List.of(sudoOverSsh(at, "systemctl start --no-block " + start.unit()));
             case Action.WriteSettings(_, var path, var owner, var content) ->
-                List.of(sudo(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
-                        + ShownSettings.of(content) + "END");
+                List.of(sudoOverSsh(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
+                        + SettingsRedactor.redact(content) + "END");
             case Action.MoveManifest(_, var from, var to) ->
-                List.of(sudo(at, "mv -nT " + forTwoShells(from) + " " + forTwoShells(to)));
-            case Action.RemoveSettings(_, var path) -> List.of(sudo(at, "rm -f " + path));
-            case Action.Disable(_, var unit) -> List.of(sudo(at, "systemctl disable " + unit));
-            case Action.Enable(_, var unit) -> List.of(sudo(at, "systemctl enable " + unit));
+                List.of(sudoOverSsh(at, "mv -nT " + escapeTwice(from) + " " + escapeTwice(to)));
+            case Action.RemoveSettings(_, var path) -> List.of(sudoOverSsh(at, "rm -f " + path));
+            case Action.Disable(_, var unit) -> List.of(sudoOverSsh(at, "systemctl disable " + unit));
+            case Action.Enable(_, var unit) -> List.of(sudoOverSsh(at, "systemctl enable " + unit));
             case Action.CopyData(_, var directory, var suffix) ->
                 List.of(
-                        sudo(at, "cp -aT " + directory + "/member " + directory + "/member." + suffix),
-                        sudo(at, "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +"));
+                        sudoOverSsh(at, "cp -aT " + directory + "/member " + directory + "/member." + suffix),
+                        sudoOverSsh(at, "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +"));
             case Action.CommitLog(_, var directory) ->
                 List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
                         + " to the last file in "
                         + directory + "/member/wal on " + at);
             case Action.BackUpData(_, var directory, var suffix) ->
                 List.of(
-                        sudo(
+                        sudoOverSsh(
                                 at,
                                 "etcdctl backup --data-dir " + directory + " --backup-dir " + directory + "/backup."
                                         + suffix),
-                        sudo(at, "find " + directory + "/backup." + suffix + " -type f -exec sha256sum {} +"));
+                        sudoOverSsh(at, "find " + directory + "/backup." + suffix + " -type f -exec sha256sum {} +"));
             case Action.SendSnapshot(_, var file, _, var directory, var name) ->
                 List.of("ssh " + at + " sudo install -m 0600 /dev/stdin " + directory + "/" + name + " < " + file);
-            case Action.RestoreData made -> restore(made);
+            case Action.RestoreData made -> restoreCommands(made);
             case Action.OnCertificates certificates -> CertificateCommands.of(certificates);
         };
     }
 
-    private static List<String> restore(Action.RestoreData made) {
+    private static List<String> restoreCommands(Action.RestoreData made) {
         var at = made.host();
         var fresh = made.dataDirectory() + "/restored";
         return List.of(
-                sudo(
+                sudoOverSsh(
                         at,
-                        restorer(made) + " snapshot restore " + made.dataDirectory() + "/"
+                        restoreProgram(made) + " snapshot restore " + made.dataDirectory() + "/"
                                 + made.snapshotName() + (made.fromAside().isPresent() ? " --skip-hash-check" : "")
                                 + " --name " + made.memberName() + " --initial-cluster "
                                 + made.initialCluster() + " --initial-cluster-token " + made.token()
                                 + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
                                 + (made.bump() > 0 ? " --bump-revision " + made.bump() + " --mark-compacted" : "")),
-                sudo(at, "chown -R " + made.owner() + " " + fresh),
-                sudo(at, "mv -T " + fresh + "/member " + made.dataDirectory() + "/member"));
+                sudoOverSsh(at, "chown -R " + made.owner() + " " + fresh),
+                sudoOverSsh(at, "mv -T " + fresh + "/member " + made.dataDirectory() + "/member"));
     }
 
-    private static List<String> stop(Address at, String unit) {
-        var commands = new ArrayList<>(List.of(Mask.set(unit), "systemctl daemon-reload", "systemctl stop " + unit));
+    private static List<String> stopCommands(Address at, String unit) {
+        var commands =
+                new ArrayList<>(List.of(Mask.maskCommand(unit), "systemctl daemon-reload", "systemctl stop " + unit));
         if (Container.isKubelet(unit)) {
             commands.add(Container.END_POD);
         }
-        return commands.stream().map(command -> sudo(at, command)).toList();
+        return commands.stream().map(command -> sudoOverSsh(at, command)).toList();
     }
 
     /// Escapes what the local shell, or the one behind ssh, would interpret.
-    private static String forTwoShells(String path) {
+    private static String escapeTwice(String path) {
         return path.replaceAll("[\\p{Punct} &&[^/._+:@-]]", "\\\\\\\\\\\\$0");
     }
 
-    private static String sudo(Address at, String command) {
+    private static String sudoOverSsh(Address at, String command) {
         return "ssh " + at + " sudo " + command;
     }
 
     /// `program` is either a program on the host or `ENGINE:IMAGE#TOOL`.
-    private static String restorer(Action.RestoreData made) {
+    private static String restoreProgram(Action.RestoreData made) {
         var parts = made.program().replaceFirst(":", "#").split("#", -1);
         var data = made.dataDirectory();
         if (parts.length < 3) {

@@ -35,7 +35,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(
+            return VerdictFactory.withData(
                     seen,
                     host,
                     _ -> seen.facts(host).orElseThrow().symptoms().absentMounts().stream()
@@ -54,7 +54,7 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(seen, host, data -> {
+            return VerdictFactory.withData(seen, host, data -> {
                 var others = seen.facts(host).orElseThrow().ownersBesides(user);
                 return others.isEmpty()
                         ? Verdict.holds(data.path() + " belongs to " + user)
@@ -63,8 +63,8 @@ public sealed interface CureCheck extends Check {
         }
     }
 
-    /// The cluster of one on this host has no higher revision than the real cluster. It is asked while it runs, and its
-    /// files are read once it is stopped.
+    /// The cluster of one on this host has no higher revision than the real cluster. It is asked while it runs, and
+    /// its files are read once it is stopped.
     record NotAhead(Address host) implements CureCheck {
         @Override
         public String words() {
@@ -80,18 +80,18 @@ public sealed interface CureCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Stray.in(seen)
                     .filter(stray -> stray.host().equals(host))
-                    .map(stray -> compared(stray.revision(), stray.health()))
-                    .orElseGet(() -> Looking.clearly(
+                    .map(stray -> compareRevisions(stray.revision(), stray.health()))
+                    .orElseGet(() -> VerdictFactory.withQuorum(
                             seen,
-                            health -> Looking.atData(
+                            health -> VerdictFactory.withData(
                                     seen,
                                     host,
                                     data -> data.database()
-                                            .map(stored -> compared(stored.revision(), health))
+                                            .map(stored -> compareRevisions(stored.revision(), health))
                                             .orElseGet(() -> Verdict.not("I cannot read the revision on " + host)))));
         }
 
-        private Verdict compared(long revision, ClusterHealth.Clear health) {
+        private Verdict compareRevisions(long revision, ClusterHealth.Clear health) {
             var both = host + " has revision " + revision + ", and the others have " + health.revision();
             return revision > health.revision() ? Verdict.never(both) : Verdict.holds(both);
         }
@@ -116,8 +116,9 @@ public sealed interface CureCheck extends Check {
                 case StartVerdict.Safe _, StartVerdict.Final _ ->
                     Verdict.holds("the data on " + host + " is its member's, and a start loses nothing");
                 case StartVerdict.Unsafe(_, var why, var remedy) ->
-                    Verdict.never(why + " End this run with `abort`. " + Looking.clause(remedy.inOneLine()));
-                case StartVerdict.Unknown(var why, _) -> Verdict.not(Looking.clause(why));
+                    Verdict.never(
+                            why + " End this run with `abort`. " + VerdictFactory.dropFinalPeriod(remedy.inOneLine()));
+                case StartVerdict.Unknown(var why, _) -> Verdict.not(VerdictFactory.dropFinalPeriod(why));
             };
         }
     }

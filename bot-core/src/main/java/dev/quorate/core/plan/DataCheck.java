@@ -38,11 +38,11 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StillDown(member).on(seen) instanceof Verdict.Holds(var down)
-                    ? Looking.clearly(seen, health -> compared(new Copies(seen, health), down))
+                    ? VerdictFactory.withQuorum(seen, health -> compareWithCluster(new Copies(seen, health), down))
                     : new ClusterCheck.StillDown(member).on(seen);
         }
 
-        private Verdict compared(Copies copies, String down) {
+        private Verdict compareWithCluster(Copies copies, String down) {
             return switch (copies.standing(host)) {
                 case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
                 case Copies.Ruined _ -> Verdict.holds(down + "; its log and its database are damaged");
@@ -51,7 +51,7 @@ public sealed interface DataCheck extends Check {
                             + " stopped there, and ask " + BotCommand.recover(host));
                 case Copies.Unsure _ ->
                     Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
-                case Copies.Unread _ -> Looking.unreadRevision(host);
+                case Copies.Unread _ -> VerdictFactory.unreadRevision(host);
             };
         }
     }
@@ -80,14 +80,14 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            var own = stored(seen, host);
+            var own = storedCopyOn(seen, host);
             if (own.isEmpty()) {
-                return Looking.unreadRevision(host);
+                return VerdictFactory.unreadRevision(host);
             }
             for (var other : others) {
-                var found = stored(seen, other);
+                var found = storedCopyOn(seen, other);
                 if (found.isEmpty() && !isDamaged(seen, other)) {
-                    return Looking.unreadRevision(other);
+                    return VerdictFactory.unreadRevision(other);
                 }
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
@@ -119,12 +119,12 @@ public sealed interface DataCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             for (var other : others) {
-                if (end(seen, host).isEmpty() || end(seen, other).isEmpty()) {
-                    return Looking.unreadRevision(end(seen, host).isEmpty() ? host : other);
+                if (logEndOn(seen, host).isEmpty() || logEndOn(seen, other).isEmpty()) {
+                    return VerdictFactory.unreadRevision(logEndOn(seen, host).isEmpty() ? host : other);
                 }
-                if (stored(seen, other)
+                if (storedCopyOn(seen, other)
                         .orElseThrow()
-                        .overrules(stored(seen, host).orElseThrow())) {
+                        .overrules(storedCopyOn(seen, host).orElseThrow())) {
                     return Verdict.never(other + " has less data than " + host
                             + " and a later term, so it would be elected and overwrite that data. Start nothing. End"
                             + " this run with `abort`, and ask " + BotCommand.recover(host));
@@ -151,11 +151,11 @@ public sealed interface DataCheck extends Check {
             if (isDamaged(seen, host)) {
                 return Verdict.holds("the log on " + host + " is damaged and stays as it is");
             }
-            return end(seen, host)
+            return logEndOn(seen, host)
                     .map(end -> end.uncommitted() == 0
                             ? Verdict.holds(words() + ", index " + end.index())
                             : Verdict.not("the log ends at " + end.index() + " and is committed up to " + end.commit()))
-                    .orElseGet(() -> Looking.unreadRevision(host));
+                    .orElseGet(() -> VerdictFactory.unreadRevision(host));
         }
     }
 
@@ -173,7 +173,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.quorum().healthy() < atLeast
                             ? Verdict.not(health.quorum().words())
@@ -182,7 +182,7 @@ public sealed interface DataCheck extends Check {
                                 case DataComparison.Open(var why) -> Verdict.not(why);
                                 case DataComparison.Different different ->
                                     Verdict.never(different.words() + ". End this run with `abort`. "
-                                            + Looking.clause(different.instead()));
+                                            + VerdictFactory.dropFinalPeriod(different.instead()));
                             });
         }
     }
@@ -201,7 +201,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMember(seen, member, (health, found) -> {
+            return VerdictFactory.withMember(seen, member, (health, found) -> {
                 if (health.agreeing().isEmpty()) {
                     return Verdict.not("I see no majority with the same data");
                 }
@@ -221,7 +221,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.isCorrupt()
                             ? Verdict.not("the CORRUPT alarm is raised")
@@ -256,11 +256,11 @@ public sealed interface DataCheck extends Check {
         return seen.data(host).filter(HostView.DataDirectory::damaged).isPresent();
     }
 
-    private static Optional<Copy> stored(ClusterState seen, Address host) {
+    private static Optional<Copy> storedCopyOn(ClusterState seen, Address host) {
         return seen.data(host).flatMap(data -> Copy.of(data, seen.lineage()));
     }
 
-    private static Optional<LogEnd> end(ClusterState seen, Address host) {
+    private static Optional<LogEnd> logEndOn(ClusterState seen, Address host) {
         return seen.data(host).flatMap(HostView.DataDirectory::end);
     }
 }

@@ -99,15 +99,15 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of a call to the leader that changes the cluster.
-    static Effects ofCall(Change quorum, Fact... explains) {
+    static Effects ofLeaderCall(Change quorum, Fact... explains) {
         return ofApi(quorum, new Via.Leader(), Pace.PROMPT, new Need.Administration())
-                .explaining(explains);
+                .withExplainedFacts(explains);
     }
 
     /// The effects of adding a member.
     static Effects ofAdd(Change quorum, Url peerUrl) {
         Need[] needs = {new Need.Administration(), new Need.Newcomer(peerUrl), new Need.NoAlarm(Alarm.Kind.CORRUPT)};
-        return ofApi(quorum, new Via.Leader(), Pace.PROMPT, needs).explaining(new Fact.MemberAt(peerUrl));
+        return ofApi(quorum, new Via.Leader(), Pace.PROMPT, needs).withExplainedFacts(new Fact.MemberAt(peerUrl));
     }
 
     /// The effects of an action that touches no host.
@@ -116,13 +116,13 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of a call that works through the database of the member at this endpoint.
-    static Effects ofDatabase(Url endpoint, Pace pace) {
+    static Effects ofDatabaseCall(Url endpoint, Pace pace) {
         return ofApi(new Change.None(), new Via.Endpoint(endpoint), pace, new Need.Administration());
     }
 
     /// The effects of a command that changes files on a host, and neither a process nor the quorum.
-    static Effects ofFiles(Address host, Pace pace, Need... needs) {
-        return ofUnit(host, new Change.None(), pace, new Lifecycle.Untouched(), needs);
+    static Effects ofFileChange(Address host, Pace pace, Need... needs) {
+        return ofUnitChange(host, new Change.None(), pace, new Lifecycle.Untouched(), needs);
     }
 
     /// etcd reads its certificates at each handshake, so its process is left alone.
@@ -130,13 +130,13 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         var folders = action.files().stream()
                 .map(file -> new Probe.Directory(action.host(), folderOf(file)))
                 .distinct();
-        return ofUnit(action.host(), quorum, Pace.PROMPT, new Lifecycle.Untouched(), folders.toArray(Need[]::new))
-                .explaining();
+        return ofUnitChange(action.host(), quorum, Pace.PROMPT, new Lifecycle.Untouched(), folders.toArray(Need[]::new))
+                .withExplainedFacts();
     }
 
     /// The effects of masking and stopping a unit.
     static Effects ofFence(Address host, Change quorum) {
-        return ofUnit(
+        return ofUnitChange(
                 host,
                 quorum,
                 Pace.PROMPT,
@@ -146,7 +146,7 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     static Effects ofStart(Action.Starts start, Change quorum, Pace pace) {
-        return ofUnit(
+        return ofUnitChange(
                 start.host(),
                 quorum,
                 pace,
@@ -155,16 +155,17 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of changing what a boot starts. For a static pod that means moving its manifest.
-    static Effects ofBoot(Address host, String unit, Lifecycle ofPod) {
+    static Effects ofBootChange(Address host, String unit, Lifecycle ofPod) {
         return Container.isKubelet(unit)
-                ? ofUnit(
+                ? ofUnitChange(
                         host,
                         new Change.None(),
                         Pace.PROMPT,
                         ofPod,
                         new Probe.Directory(host, folderOf(Container.MANIFEST)),
                         new Probe.Directory(host, folderOf(Container.PARKED)))
-                : ofFiles(host, Pace.PROMPT, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
+                : ofFileChange(
+                        host, Pace.PROMPT, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
     }
 
     static String folderOf(String path) {
@@ -172,12 +173,12 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of a command that may start or stop etcd on a host.
-    static Effects ofUnit(Address host, Change quorum, Pace pace, Lifecycle etcd, Need... needs) {
+    static Effects ofUnitChange(Address host, Change quorum, Pace pace, Lifecycle etcd, Need... needs) {
         return new Effects(quorum, new Via.Host(host), pace, etcd, Set.of(new Fact.Host(host)), List.of(needs));
     }
 
     /// Returns a copy that explains exactly these facts.
-    Effects explaining(Fact... facts) {
+    Effects withExplainedFacts(Fact... facts) {
         return new Effects(quorum, via, pace, etcd, Set.of(facts), needs);
     }
 
@@ -211,8 +212,8 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         };
     }
 
-    /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet and
-    /// its manifest, or a copy of that.
+    /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet
+    /// and its manifest, or a copy of that.
     public boolean startsEtcdOf(HostView.UnitFacts unit) {
         return !unit.running()
                 && (etcd instanceof Lifecycle.HandedToKubelet

@@ -30,9 +30,9 @@ public record Forecast(List<Row> rows) {
         var now = start;
         for (var number = 1; number <= steps.size(); number++) {
             var change = steps.get(number - 1).action().change();
-            var next = after(now, steps.get(number - 1), steps);
+            var next = applyStep(now, steps.get(number - 1), steps);
             var during = change instanceof Change.None ? next.quorum() : now.during(change);
-            rows.add(new Row(number, now.quorum(), during, next.quorum(), fragile(now, next)));
+            rows.add(new Row(number, now.quorum(), during, next.quorum(), listCriticalVoters(now, next)));
             now = next;
         }
         return new Forecast(rows);
@@ -40,7 +40,7 @@ public record Forecast(List<Row> rows) {
 
     /// A restore asks no guard, so its steps name no change of the quorum. They still stop the members, and replace
     /// them with the founders of the new cluster.
-    static Arithmetic after(Arithmetic now, Step step, List<Step> all) {
+    static Arithmetic applyStep(Arithmetic now, Step step, List<Step> all) {
         var restores = all.stream()
                 .flatMap(one -> one.action().as(Action.RestoreData.class).stream())
                 .toList();
@@ -63,7 +63,7 @@ public record Forecast(List<Row> rows) {
                 .orElseGet(() -> now.after(effects.quorum()));
     }
 
-    private static List<String> fragile(Arithmetic before, Arithmetic after) {
+    private static List<String> listCriticalVoters(Arithmetic before, Arithmetic after) {
         var names = new TreeSet<String>();
         before.cannotBeSpared().forEach(seat -> names.add(seat.where()));
         after.cannotBeSpared().forEach(seat -> names.add(seat.where()));

@@ -26,7 +26,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(seen, host, found -> {
+            return VerdictFactory.withUnit(seen, host, found -> {
                 if (!found.name().equals(unit)) {
                     return Verdict.never(found.name() + " runs etcd on " + host + ", not " + unit);
                 }
@@ -47,7 +47,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
                     found -> found.masked()
@@ -65,7 +65,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(seen, host, found -> {
+            return VerdictFactory.withUnit(seen, host, found -> {
                 if (found.masked()) {
                     return Verdict.not(unit + " is masked");
                 }
@@ -86,7 +86,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(seen, host, data -> {
+            return VerdictFactory.withData(seen, host, data -> {
                 if (!data.path().equals(dataDirectory)) {
                     return Verdict.never("the data directory is " + data.path() + ", not " + dataDirectory);
                 }
@@ -107,7 +107,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(
+            return VerdictFactory.withData(
                     seen,
                     host,
                     data -> data.entries().stream().noneMatch(name -> name.endsWith("." + suffix))
@@ -125,10 +125,10 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
-                    unit -> files(unit).contains(new HostView.DropIn(path, sha256))
+                    unit -> listUnitFiles(unit).contains(new HostView.DropIn(path, sha256))
                             ? Verdict.holds(path + " is on disk as planned")
                             : Verdict.not(path + " is not on disk as planned"));
         }
@@ -142,10 +142,11 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
-                    unit -> files(unit).stream().noneMatch(file -> file.path().equals(path))
+                    unit -> listUnitFiles(unit).stream()
+                                    .noneMatch(file -> file.path().equals(path))
                             ? Verdict.holds(path + " is gone")
                             : Verdict.not(path + " is still there"));
         }
@@ -174,7 +175,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(seen, host, found -> {
+            return VerdictFactory.withUnit(seen, host, found -> {
                 if (found.masked() || found.needsReload()) {
                     return Verdict.not(unit + (found.masked() ? " is masked" : " needs a daemon-reload"));
                 }
@@ -183,7 +184,7 @@ public sealed interface HostCheck extends Check {
                                 && found.loadedDropIns().equals(loadedDropIns)
                                 && settingsOf(found).equals(fileSettings)
                         ? Verdict.holds("the settings are as planned")
-                        : Verdict.not("the settings are not as planned: " + difference(found));
+                        : Verdict.not("the settings are not as planned: " + describeDifference(found));
             });
         }
 
@@ -201,7 +202,7 @@ public sealed interface HostCheck extends Check {
         }
 
         /// Names what differs and never prints a value: settings may hold secrets.
-        private String difference(HostView.UnitFacts found) {
+        private String describeDifference(HostView.UnitFacts found) {
             if (!found.loadedDropIns().equals(loadedDropIns)) {
                 return "drop-ins " + found.loadedDropIns() + " instead of " + loadedDropIns;
             }
@@ -229,11 +230,13 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMemberAt(
-                    seen, peerUrl, (_, member) -> Looking.atData(seen, host, data -> rejoins(seen, data, member)));
+            return VerdictFactory.withMemberAt(
+                    seen,
+                    peerUrl,
+                    (_, member) -> VerdictFactory.withData(seen, host, data -> checkRejoin(seen, data, member)));
         }
 
-        private Verdict rejoins(ClusterState seen, HostView.DataDirectory data, Member member) {
+        private Verdict checkRejoin(ClusterState seen, HostView.DataDirectory data, Member member) {
             var wal = data.wal();
             if (wal.isEmpty()) {
                 return Verdict.not(data.path() + " holds no log yet");
@@ -260,10 +263,11 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
-                    found -> Looking.holdsIf(found.startsAtBoot() == enabled, unit + " is " + found.enablement()));
+                    found -> VerdictFactory.holdsIf(
+                            found.startsAtBoot() == enabled, unit + " is " + found.enablement()));
         }
     }
 
@@ -276,10 +280,10 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(seen, host, unit -> {
+            return VerdictFactory.withUnit(seen, host, unit -> {
                 var found =
                         unit.rivals().stream().anyMatch(rival -> rival.path().equals(path));
-                return Looking.holdsIf(found == present, path + (found ? " is there" : " is not there"));
+                return VerdictFactory.holdsIf(found == present, path + (found ? " is there" : " is not there"));
             });
         }
     }
@@ -293,7 +297,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(
+            return VerdictFactory.withData(
                     seen,
                     host,
                     data -> data.entries().contains(name)
@@ -311,7 +315,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
                     found -> found.running()
@@ -330,7 +334,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atData(
+            return VerdictFactory.withData(
                     seen,
                     host,
                     data -> data.wal()
@@ -343,7 +347,7 @@ public sealed interface HostCheck extends Check {
     }
 
     /// Returns the drop-ins and our settings files that they name.
-    private static List<HostView.DropIn> files(HostView.UnitFacts unit) {
+    private static List<HostView.DropIn> listUnitFiles(HostView.UnitFacts unit) {
         return Stream.concat(unit.dropIns().stream(), unit.settingsFiles().stream())
                 .toList();
     }

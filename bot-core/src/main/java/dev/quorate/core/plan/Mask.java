@@ -11,11 +11,11 @@ public final class Mask {
     private Mask() {}
 
     /// Returns the command that creates the mask. It takes effect only after a reload.
-    static String set(String unit) {
+    static String maskCommand(String unit) {
         return "install -D /dev/null " + PLACE + unit;
     }
 
-    static String remove(String unit) {
+    static String unmaskCommand(String unit) {
         return "rm -f " + PLACE + unit;
     }
 
@@ -26,7 +26,7 @@ public final class Mask {
 
     /// Lifts a mask of ours. Starts nothing.
     public static String lift(String unit) {
-        return remove(unit) + "; systemctl daemon-reload";
+        return unmaskCommand(unit) + "; systemctl daemon-reload";
     }
 
     /// Lifts whatever mask the unit has. Starts nothing.

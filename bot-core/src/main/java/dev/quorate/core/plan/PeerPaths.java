@@ -32,26 +32,26 @@ public final class PeerPaths {
     private record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
 
     private record Link(Peer started, Peer other, boolean bothWays) {
-        List<Path> paths() {
-            return List.of(new Path(other, started), new Path(started, other));
+        List<Direction> paths() {
+            return List.of(new Direction(other, started), new Direction(started, other));
         }
     }
 
-    private record Path(Peer from, Peer to) {
-        Optional<Probe> connection() {
+    private record Direction(Peer from, Peer to) {
+        Optional<Probe> connectionProbe() {
             return from.host().filter(_ -> !to.hidesItsPort()).map(host -> new Probe.Connection(host, to.url()));
         }
 
-        Optional<Probe> listener() {
+        Optional<Probe> listenerProbe() {
             return to.host().map(host -> new Probe.Listener(host, to.url().port()));
         }
 
         /// Returns why no connection gets through, if that is certain.
-        Optional<String> blocked(Map<Probe, Probe.Result> results) {
-            return connection().map(results::get).flatMap(result -> switch (result) {
+        Optional<String> explainBlock(Map<Probe, Probe.Result> results) {
+            return connectionProbe().map(results::get).flatMap(result -> switch (result) {
                 case Probe.Result.Unmet(var why) -> Optional.of(why);
                 case Probe.Result.Reset _ ->
-                    listener()
+                    listenerProbe()
                             .map(results::get)
                             .filter(Probe.Result.Met.class::isInstance)
                             .map(_ -> "the connection is refused although a process listens there");
@@ -60,7 +60,7 @@ public final class PeerPaths {
         }
 
         boolean wasTried(Map<Probe, Probe.Result> results) {
-            return connection()
+            return connectionProbe()
                     .map(results::get)
                     .filter(result ->
                             !(result instanceof Probe.Result.Untried || result instanceof Probe.Result.Unreached))
@@ -76,7 +76,7 @@ public final class PeerPaths {
     /// `moving` has the peer URLs that the plan gives to members. Nobody may listen at their listed ones.
     static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, Map<MemberId, Url> moving, ClusterState seen) {
         var peers = new LinkedHashMap<Url, Peer>();
-        starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), peer(start.peerUrl(), start.host(), seen)));
+        starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), toPeer(start.peerUrl(), start.host(), seen)));
         var started = List.copyOf(peers.values());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             health.healthyVoters().stream()
@@ -84,7 +84,7 @@ public final class PeerPaths {
                             .map(url -> new Member(voter.id(), voter.name(), List.of(url), voter.clientUrls(), false))
                             .orElse(voter))
                     .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
-                    .forEach(voter -> peers.put(voter.peerUrls().getFirst(), peer(voter, seen)));
+                    .forEach(voter -> peers.put(voter.peerUrls().getFirst(), toPeer(voter, seen)));
         }
         var all = List.copyOf(peers.values());
         return new PeerPaths(started.stream()
@@ -94,7 +94,7 @@ public final class PeerPaths {
                 .toList());
     }
 
-    private static Peer peer(Member voter, ClusterState seen) {
+    private static Peer toPeer(Member voter, ClusterState seen) {
         var host = seen.hosts().stream()
                 .filter(view -> view.seen().isPresent())
                 .map(HostView::address)
@@ -104,19 +104,20 @@ public final class PeerPaths {
     }
 
     /// docker and podman open a published port, past the host's firewall, only while the container runs.
-    private static Peer peer(Url url, Address host, ClusterState seen) {
+    private static Peer toPeer(Url url, Address host, ClusterState seen) {
         var hidden = seen.unit(host)
                 .filter(unit -> !unit.running() && unit.container().isPresent() && !unit.isPod())
                 .filter(unit -> unit.arguments().stream().anyMatch(word -> word.matches("-p.*|--publish(=.*)?")));
         return new Peer(url, Optional.of(host), hidden.isPresent());
     }
 
-    private Stream<Path> paths() {
+    private Stream<Direction> paths() {
         return links.stream().flatMap(link -> link.paths().stream());
     }
 
     public Stream<Probe> probes() {
-        return paths().flatMap(path -> Stream.concat(path.connection().stream(), path.listener().stream()));
+        return paths().flatMap(direction ->
+                Stream.concat(direction.connectionProbe().stream(), direction.listenerProbe().stream()));
     }
 
     /// Returns each port whose blocking stands in the way, with all who cannot reach it.
@@ -124,35 +125,39 @@ public final class PeerPaths {
         return links.stream()
                 .filter(link -> link.bothWays()
                         || link.paths().stream()
-                                .allMatch(path -> path.blocked(results).isPresent()))
+                                .allMatch(direction ->
+                                        direction.explainBlock(results).isPresent()))
                 .flatMap(link -> link.paths().stream())
-                .filter(path -> path.blocked(results).isPresent())
-                .collect(Collectors.groupingBy(path -> path.to().url(), LinkedHashMap::new, Collectors.toList()))
+                .filter(direction -> direction.explainBlock(results).isPresent())
+                .collect(Collectors.groupingBy(
+                        direction -> direction.to().url(), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(paths -> new BlockedPort(
                         paths.getFirst().to().url(),
-                        paths.stream().map(path -> path.from().url().address()).toList(),
-                        paths.getFirst().blocked(results).orElseThrow()))
+                        paths.stream()
+                                .map(direction -> direction.from().url().address())
+                                .toList(),
+                        paths.getFirst().explainBlock(results).orElseThrow()))
                 .toList();
     }
 
     /// Names what was tried, if anything.
-    Optional<String> tried(Map<Probe, Probe.Result> results) {
-        return paths().anyMatch(path -> path.wasTried(results))
+    Optional<String> describeTried(Map<Probe, Probe.Result> results) {
+        return paths().anyMatch(direction -> direction.wasTried(results))
                 ? Optional.of(
-                        untried(results).isEmpty()
-                                        && paths().allMatch(path ->
-                                                path.blocked(results).isEmpty())
+                        describeUntried(results).isEmpty()
+                                        && paths().allMatch(direction ->
+                                                direction.explainBlock(results).isEmpty())
                                 ? "the peer port in both directions"
                                 : "the peer port")
                 : Optional.empty();
     }
 
-    Optional<String> untried(Map<Probe, Probe.Result> results) {
-        var paths = paths().filter(path -> !path.wasTried(results))
-                .map(path -> "from " + path.from().url().host() + " to "
-                        + path.to().url().host())
+    Optional<String> describeUntried(Map<Probe, Probe.Result> results) {
+        var paths = paths().filter(direction -> !direction.wasTried(results))
+                .map(direction -> "from " + direction.from().url().host() + " to "
+                        + direction.to().url().host())
                 .toList();
         return paths.isEmpty()
                 ? Optional.empty()

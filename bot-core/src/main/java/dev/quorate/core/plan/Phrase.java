@@ -46,15 +46,15 @@ public record Phrase(List<Part> parts) {
         var bracket = text.indexOf(" [");
         var plain = bracket < 0 ? text : text.substring(0, bracket);
         var parts = new ArrayList<>(
-                Arrays.stream(plain.split(" ", -1)).map(Phrase::part).toList());
+                Arrays.stream(plain.split(" ", -1)).map(Phrase::parsePart).toList());
         if (bracket >= 0) {
             var clause = text.substring(bracket + 2, text.length() - 1).split(" ", 2);
-            parts.add(new Clause(clause[0], (Slot) part(clause[1])));
+            parts.add(new Clause(clause[0], (Slot) parsePart(clause[1])));
         }
         return new Phrase(parts);
     }
 
-    private static Part part(String text) {
+    private static Part parsePart(String text) {
         var colon = text.indexOf(':');
         if (colon < 0) {
             return new Word(text);
@@ -66,10 +66,10 @@ public record Phrase(List<Part> parts) {
 
     /// As help prints it: `replace member X`.
     public String usage() {
-        return parts.stream().map(Phrase::usage).collect(Collectors.joining(" "));
+        return parts.stream().map(Phrase::formatUsage).collect(Collectors.joining(" "));
     }
 
-    private static String usage(Part part) {
+    private static String formatUsage(Part part) {
         return switch (part) {
             case Word(var text) -> text;
             case Slot(var name, _, var optional) -> optional ? "[" + name + "]" : name;
@@ -81,21 +81,22 @@ public record Phrase(List<Part> parts) {
     public String head() {
         return parts.stream()
                 .takeWhile(Word.class::isInstance)
-                .map(Phrase::usage)
+                .map(Phrase::formatUsage)
                 .collect(Collectors.joining(" "));
     }
 
-    String filled(Map<String, Ask.Argument> slots) {
+    String fillSlots(Map<String, Ask.Argument> slots) {
         return parts.stream()
-                .map(part -> filled(part, slots))
+                .map(part -> fillSlots(part, slots))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(" "));
     }
 
-    private static String filled(Part part, Map<String, Ask.Argument> slots) {
+    private static String fillSlots(Part part, Map<String, Ask.Argument> slots) {
         return switch (part) {
             case Word(var text) -> text;
-            case Slot(var name, _, _) -> slots.containsKey(name) ? Ask.word(slots.get(name)) : usage(part);
+            case Slot(var name, _, _) ->
+                slots.containsKey(name) ? Ask.word(slots.get(name)) : formatUsage(part);
             case Clause(var word, var slot) ->
                 slots.containsKey(slot.name()) ? word + " " + Ask.word(slots.get(slot.name())) : "";
         };

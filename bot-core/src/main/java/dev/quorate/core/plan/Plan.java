@@ -97,19 +97,19 @@ public record Plan(
     }
 
     /// Returns a copy with additional remarks for the approver.
-    public Plan noting(List<Remark> more) {
+    public Plan withMoreRemarks(List<Remark> more) {
         return with(new Remarks(
                 Stream.concat(typedRemarks.all().stream(), more.stream()).toList()));
     }
 
-    /// Like `noting`, for plain notes and warnings.
+    /// Like `withMoreRemarks`, for plain notes and warnings.
     public Plan remarking(List<String> more) {
-        return noting(Remarks.ofTexts(more).all());
+        return withMoreRemarks(Remarks.ofTexts(more).all());
     }
 
     /// Returns the remarks on earlier denials, without their label. They quote people.
     public List<String> denials() {
-        return typedRemarks.words(Remark.Kind.DENIED).toList();
+        return typedRemarks.wordsOfKind(Remark.Kind.DENIED).toList();
     }
 
     public Plan with(Remarks other) {
@@ -150,8 +150,9 @@ public record Plan(
                 .findFirst();
     }
 
-    /// Returns the hosts of each side, if the plan rebuilds a split cluster from one of them. Empty for any other plan.
-    public List<List<Address>> sides() {
+    /// Returns the hosts of each side, if the plan rebuilds a split cluster from one of them. Empty for any other
+    /// plan.
+    public List<List<Address>> splitSides() {
         return steps.stream()
                 .flatMap(step -> step.after() instanceof RecoveryCheck.FurthestOfSide(_, var sides, _)
                         ? sides.stream()
@@ -161,7 +162,9 @@ public record Plan(
 
     /// Returns the hosts on which a restore founds the new cluster. Empty for any other plan.
     public List<Address> founders() {
-        return actions(Action.RestoreData.class).map(Action.RestoreData::host).toList();
+        return actionsOfType(Action.RestoreData.class)
+                .map(Action.RestoreData::host)
+                .toList();
     }
 
     /// Returns the hosts that a restore stops and empties, and leaves to a later `add member`.
@@ -181,7 +184,7 @@ public record Plan(
     }
 
     /// Returns the actions of one kind in the order of the steps, for texts that quote their parameters.
-    public <T extends Action> Stream<T> actions(Class<T> kind) {
+    public <T extends Action> Stream<T> actionsOfType(Class<T> kind) {
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
@@ -206,14 +209,14 @@ public record Plan(
     public Arithmetic membersAfter(int done) {
         var members = start;
         for (var step : steps.stream().limit(done).toList()) {
-            members = Forecast.after(members, step, steps);
+            members = Forecast.applyStep(members, step, steps);
         }
         return members;
     }
 
     /// The canonical text: everything that runs and everything it was made from.
     public String canonical() {
-        return Canonical.text(this);
+        return CanonicalPlanText.text(this);
     }
 
     public Digest digest() {
@@ -246,16 +249,16 @@ public record Plan(
 
     /// Whether this step compares the members' data after all changes to the cluster.
     public boolean isLastComparison(int number) {
-        return number == repairSteps() && step(number).after() instanceof DataCheck.SameData;
+        return number == countRepairSteps() && step(number).after() instanceof DataCheck.SameData;
     }
 
     /// Whether all changes to the cluster come before this step, so that an abort here undoes nothing.
     public boolean isPastRepair(int number) {
-        return isLastComparison(number) || (number > repairSteps() && number <= steps.size());
+        return isLastComparison(number) || (number > countRepairSteps() && number <= steps.size());
     }
 
     /// Counts the steps without those at the end that start dependent units.
-    private long repairSteps() {
+    private long countRepairSteps() {
         return steps.reversed().stream()
                 .dropWhile(
                         step -> step.action().as(Action.StartDependents.class).isPresent())
@@ -263,7 +266,7 @@ public record Plan(
     }
 
     public boolean hasDependentsOn(Address host) {
-        return actions(Action.StartDependents.class)
+        return actionsOfType(Action.StartDependents.class)
                 .anyMatch(start -> start.host().equals(host));
     }
 

@@ -21,7 +21,7 @@ public record PlannedStarts(Plan plan) {
 
     /// The start that is about to be made at this step, going forward.
     public StartRequest now(int number, Action action) {
-        return request(number, action, StartRequest.Pending.NOTHING);
+        return buildRequest(number, action, StartRequest.Pending.NOTHING);
     }
 
     /// The start of this step as planning sees it, while the steps before it are still to come.
@@ -29,7 +29,7 @@ public record PlannedStarts(Plan plan) {
         var started = new HashSet<Address>();
         var stopped = new HashSet<Address>();
         var changed = new HashSet<Address>();
-        for (var step : before(number)) {
+        for (var step : stepsBefore(number)) {
             step.effects().host().ifPresent(host -> {
                 if (step.effects().stops()) {
                     stopped.add(host);
@@ -43,25 +43,25 @@ public record PlannedStarts(Plan plan) {
                 }
             });
         }
-        var snapshot = plan.actions(Action.SendSnapshot.class)
+        var snapshot = plan.actionsOfType(Action.SendSnapshot.class)
                 .map(Action.SendSnapshot::fileName)
                 .findFirst();
-        return request(
+        return buildRequest(
                 number, plan.step(number).action(), new StartRequest.Pending(started, stopped, changed, snapshot));
     }
 
     /// The start that the undo of this step is about to make.
     public StartRequest undoing(int number, Action action) {
         var forward = now(number, action);
-        if (plan.risk() != Risk.DISASTER || isAlone(before(number))) {
+        if (plan.risk() != Risk.DISASTER || hasLoneStart(stepsBefore(number))) {
             return forward;
         }
-        if (!plan.sides().isEmpty()) {
-            var own = plan.sides().stream()
+        if (!plan.splitSides().isEmpty()) {
+            var own = plan.splitSides().stream()
                     .filter(side -> side.contains(forward.host()))
                     .flatMap(List::stream)
                     .toList();
-            var others = plan.sides().stream()
+            var others = plan.splitSides().stream()
                     .flatMap(List::stream)
                     .filter(host -> !own.contains(host))
                     .collect(Collectors.toSet());
@@ -74,14 +74,14 @@ public record PlannedStarts(Plan plan) {
                 served.isPresent() ? plan.survivor().stream().collect(Collectors.toSet()) : Set.of());
     }
 
-    private StartRequest request(int number, Action action, StartRequest.Pending pending) {
+    private StartRequest buildRequest(int number, Action action, StartRequest.Pending pending) {
         var host = action.effects().host().orElseThrow();
-        var done = before(number);
+        var done = stepsBefore(number);
         var members = plan.start();
         for (var step : done) {
             members = members.after(step.effects().quorum());
         }
-        var kind = kind(number, action, members);
+        var kind = classifyStart(number, action, members);
         var voters = kind == Kind.RESTORED
                 ? plan.founders().size()
                 : members.quorum().voters();
@@ -90,19 +90,19 @@ public record PlannedStarts(Plan plan) {
                 kind,
                 Optional.of(plan.clusterId()),
                 voters,
-                givenUp(done, kind),
-                fullAt(done),
-                backup(done, host).filter(_ -> kind == Kind.ALONE),
+                findGivenUpHosts(done, kind),
+                findAcceptedQuota(done),
+                findDataCopy(done, host).filter(_ -> kind == Kind.ALONE),
                 pending,
                 new StartRequest.ApprovedVersion(
                         Version.parse(plan.versions()), plan.typedRemarks().has(Remark.Kind.UNKNOWN_VERSION)));
     }
 
-    private Kind kind(int number, Action action, Arithmetic members) {
+    private Kind classifyStart(int number, Action action, Arithmetic members) {
         var host = action.effects().host().orElseThrow();
-        var done = before(number);
+        var done = stepsBefore(number);
         if (action.change() instanceof Change.StandAlone
-                && (!isAlone(done) || members.seats().size() == 1)) {
+                && (!hasLoneStart(done) || members.seats().size() == 1)) {
             return Kind.ALONE;
         }
         if (isNewMember(host, number)) {
@@ -134,11 +134,11 @@ public record PlannedStarts(Plan plan) {
 
     /// A lone start gives up the old data of all others, until each has joined again. The plan that stops a majority
     /// with less data, or the other sides of a split, gives up theirs in advance.
-    private Set<Address> givenUp(List<Step> done, Kind kind) {
+    private Set<Address> findGivenUpHosts(List<Step> done, Kind kind) {
         var hosts = new HashSet<Address>();
-        if (isAlone(done)
+        if (hasLoneStart(done)
                 || (kind == Kind.ALONE
-                        && (plan.start().quorum().holds() || !plan.sides().isEmpty()))) {
+                        && (plan.start().quorum().holds() || !plan.splitSides().isEmpty()))) {
             plan.fingerprint().hosts().forEach(hosts::add);
             plan.survivor().ifPresent(hosts::remove);
             done.stream()
@@ -149,7 +149,7 @@ public record PlannedStarts(Plan plan) {
         return hosts;
     }
 
-    private static Optional<String> backup(List<Step> done, Address host) {
+    private static Optional<String> findDataCopy(List<Step> done, Address host) {
         return done.stream()
                 .flatMap(step -> step.action().as(Action.CopyData.class).stream())
                 .filter(copy -> copy.host().equals(host))
@@ -157,18 +157,18 @@ public record PlannedStarts(Plan plan) {
                 .findFirst();
     }
 
-    private static long fullAt(List<Step> done) {
+    private static long findAcceptedQuota(List<Step> done) {
         return done.stream()
                 .mapToLong(step -> step.after() instanceof RecoveryCheck.NoOldAlarm(var quota) ? quota : Long.MAX_VALUE)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
-    private static boolean isAlone(List<Step> done) {
+    private static boolean hasLoneStart(List<Step> done) {
         return done.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
     }
 
-    private List<Step> before(int number) {
+    private List<Step> stepsBefore(int number) {
         return plan.steps().subList(0, Math.min(number - 1, plan.steps().size()));
     }
 

@@ -7,7 +7,7 @@ final class ProbeText {
     private ProbeText() {}
 
     /// Returns the noun for the card's list of what was tried.
-    static String kind(Probe probe) {
+    static String describeKind(Probe probe) {
         return switch (probe) {
             case Probe.Directory _,
                     Probe.RootsDirectory _,
@@ -25,16 +25,16 @@ final class ProbeText {
         };
     }
 
-    static String cure(Probe probe) {
+    static String describeCure(Probe probe) {
         return switch (probe) {
             case Probe.Reload(var host) -> "Make `systemctl daemon-reload` work on " + host + ".";
             case Probe.Directory(var host, var path) -> "Make " + path + " writable for root on " + host + ".";
             case Probe.RootsDirectory(var host, var path) ->
                 "Make " + path + " on " + host + " a directory that root, and only root, can write.";
-            case Probe.MovableData(var host, var path) -> data(host + ":" + path);
+            case Probe.MovableData(var host, var path) -> describeDataCure(host + ":" + path);
             case Probe.UnusedData(var host, var path) ->
                 "End that process on " + host + ", or have it leave " + path + ".";
-            case Probe.WritableData(var host, var path) -> data(host + ":" + path);
+            case Probe.WritableData(var host, var path) -> describeDataCure(host + ":" + path);
             case Probe.Space(var host, var path, _) ->
                 "Free space on the disk of " + path + " on " + host + ", but leave etcd's files alone.";
             case Probe.User(var host, var name) -> "Create the user " + name + " on " + host + ".";
@@ -62,7 +62,7 @@ final class ProbeText {
         };
     }
 
-    private static String data(String place) {
+    private static String describeDataCure(String place) {
         return "Correct the mount or the permissions of " + place + ", and delete nothing in it.";
     }
 }

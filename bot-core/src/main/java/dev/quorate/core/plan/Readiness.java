@@ -44,14 +44,14 @@ public record Readiness(List<Obstacle> obstacles, List<String> tried, List<Strin
     /// Returns the plan with one line on what was tried, or a refusal if it could not finish.
     public Planned decide(Plan plan) {
         return isReady()
-                ? plan.noting(line().stream().toList())
+                ? plan.withMoreRemarks(toRemark().stream().toList())
                 : new Refusal(
                         "I did not plan to " + plan.title() + ", because it could not finish.",
                         causes(),
                         Remedy.beforeAskingAgain(cures()));
     }
 
-    private Optional<Remark> line() {
+    private Optional<Remark> toRemark() {
         if (tried.isEmpty()) {
             return untried.isEmpty()
                     ? Optional.empty()

@@ -47,12 +47,12 @@ public sealed interface RecoveryCheck extends Check {
             }
             return seen.health() instanceof ClusterHealth.NoQuorum
                             && seen.answered().isEmpty()
-                    ? byFiles(seen)
-                    : Looking.clearly(seen, health -> byAnswers(new Copies(seen, health)));
+                    ? compareByFiles(seen)
+                    : VerdictFactory.withQuorum(seen, health -> compareByAnswers(new Copies(seen, health)));
         }
 
         /// Members under another cluster id have none of this data, whatever their revision.
-        private Verdict byAnswers(Copies copies) {
+        private Verdict compareByAnswers(Copies copies) {
             var log = copies.seen().host(host).flatMap(Lineage::logOn);
             if (log.filter(id -> !id.equals(copies.cluster().id())).isPresent()) {
                 return Verdict.holds(host + " holds data of cluster " + log.get() + ", and the others answer as "
@@ -62,21 +62,21 @@ public sealed interface RecoveryCheck extends Check {
                 case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
                 case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->
                     Verdict.never(host + " no longer shows data that the cluster lacks: " + copies.words(host));
-                case Copies.Unread _ -> Looking.unreadRevision(host);
+                case Copies.Unread _ -> VerdictFactory.unreadRevision(host);
             };
         }
 
-        private Verdict byFiles(ClusterState seen) {
-            var own = read(seen, host);
+        private Verdict compareByFiles(ClusterState seen) {
+            var own = findFullyReadData(seen, host);
             if (own.isEmpty()) {
-                return Looking.unreadRevision(host);
+                return VerdictFactory.unreadRevision(host);
             }
             for (var other : others) {
-                var found = read(seen, other);
+                var found = findFullyReadData(seen, other);
                 if (found.isEmpty()) {
-                    return Looking.unreadRevision(other);
+                    return VerdictFactory.unreadRevision(other);
                 }
-                if (endsAlike(own.get(), found.get())) {
+                if (haveSameEnd(own.get(), found.get())) {
                     return Verdict.never(other + " has the same data as " + host + " now");
                 }
             }
@@ -84,12 +84,12 @@ public sealed interface RecoveryCheck extends Check {
         }
 
         /// Returns the directory if nothing that is in it is left to read.
-        private static Optional<HostView.DataDirectory> read(ClusterState seen, Address host) {
+        private static Optional<HostView.DataDirectory> findFullyReadData(ClusterState seen, Address host) {
             return seen.data(host)
                     .filter(data -> data.wal().isEmpty() || data.end().isPresent() || data.damaged());
         }
 
-        private static boolean endsAlike(HostView.DataDirectory own, HostView.DataDirectory other) {
+        private static boolean haveSameEnd(HostView.DataDirectory own, HostView.DataDirectory other) {
             return own.end().isPresent()
                     && own.end().equals(other.end())
                     && own.database()
@@ -138,7 +138,7 @@ public sealed interface RecoveryCheck extends Check {
             if (seen.answeringAs(member).isPresent()) {
                 return Verdict.holds(host + " answers");
             }
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
                     unit -> unit.running() && unit.activeState().equals("active") && seen.mayListenAt(host)
@@ -193,7 +193,7 @@ public sealed interface RecoveryCheck extends Check {
         public Verdict on(ClusterState seen) {
             return settings.on(seen) instanceof Verdict.Not not
                     ? not
-                    : Looking.atUnit(
+                    : VerdictFactory.withUnit(
                             seen,
                             settings.host(),
                             unit -> unit.stopped()
@@ -216,7 +216,7 @@ public sealed interface RecoveryCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             var isFull = seen.answered().stream().anyMatch(view -> view.status().dbBytes() >= FULL * quota);
-            return Looking.clearly(seen, health -> {
+            return VerdictFactory.withQuorum(seen, health -> {
                 var old = (isFull ? health.disarmed(Alarm.Kind.NOSPACE) : health).alarms();
                 if (!old.isEmpty()) {
                     return Verdict.not("the " + old.getFirst().kind() + " alarm is raised");
@@ -238,8 +238,9 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
-                    seen, health -> new ClusterCheck.AllHealthy(voters, 0).on(health.disarmed(Alarm.Kind.NOSPACE)));
+            return VerdictFactory.withQuorum(
+                    seen,
+                    health -> new ClusterCheck.AllHealthy(voters, 0).checkHealth(health.disarmed(Alarm.Kind.NOSPACE)));
         }
     }
 
@@ -252,7 +253,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.revision() >= revision
                             ? Verdict.holds("revision " + health.revision())

@@ -55,17 +55,17 @@ public record Remark(Kind kind, String label, String words, Optional<String> hos
         return new Remark(kind, kind.label, words, Optional.empty());
     }
 
-    public static Remark about(String host, Kind kind, String words) {
+    public static Remark aboutHost(String host, Kind kind, String words) {
         return new Remark(kind, kind.label, words, Optional.of(host));
     }
 
     /// Reads a remark that has only text: a plain note, one that begins with `WARNING: `, or any of an older plan.
     public static Remark ofText(String text) {
-        return UntypedRemarks.read(text);
+        return StoredRemarkParser.parse(text);
     }
 
     /// Whether [#ofText] gives this remark back. Only otherwise are its kind and its host stored and hashed.
-    public boolean isToldByItsText() {
+    public boolean isDerivableFromText() {
         return equals(ofText(text()));
     }
 

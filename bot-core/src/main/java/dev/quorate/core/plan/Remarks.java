@@ -16,20 +16,20 @@ public record Remarks(List<Remark> all) {
         return new Remarks(texts.stream().map(Remark::ofText).toList());
     }
 
-    public Stream<Remark> of(Remark.Kind kind) {
+    public Stream<Remark> ofKind(Remark.Kind kind) {
         return all.stream().filter(remark -> remark.kind() == kind);
     }
 
-    public Stream<String> words(Remark.Kind kind) {
-        return of(kind).map(Remark::words);
+    public Stream<String> wordsOfKind(Remark.Kind kind) {
+        return ofKind(kind).map(Remark::words);
     }
 
     public boolean has(Remark.Kind kind) {
-        return of(kind).findAny().isPresent();
+        return ofKind(kind).findAny().isPresent();
     }
 
     public boolean has(Remark.Kind kind, String host) {
-        return of(kind).anyMatch(remark -> remark.host().equals(Optional.of(host)));
+        return ofKind(kind).anyMatch(remark -> remark.host().equals(Optional.of(host)));
     }
 
     /// Collects remarks. A text is a plain note, or a warning if it begins with `WARNING: `.

@@ -33,10 +33,11 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, health -> Looking.atUnit(seen, host, _ -> on(seen, health)));
+            return VerdictFactory.withQuorum(
+                    seen, health -> VerdictFactory.withUnit(seen, host, _ -> checkNextStart(seen, health)));
         }
 
-        private Verdict on(ClusterState seen, ClusterHealth.Clear health) {
+        private Verdict checkNextStart(ClusterState seen, ClusterHealth.Clear health) {
             var installed =
                     seen.facts(host).flatMap(HostView.Facts::etcdVersion).map(Version::toString);
             if (!version.isEmpty() && !installed.equals(Optional.of(version))) {
@@ -44,7 +45,7 @@ public sealed interface RestartCheck extends Check {
                         + installed.orElse("one that does not tell its version"));
             }
             if (health.quorum().healthy() < healthy) {
-                return Verdict.not(down(health));
+                return Verdict.not(describeDownVoters(health));
             }
             return seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
                     ? Verdict.holds(words())
@@ -69,8 +70,8 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, health -> {
-                var name = Looking.name(health, member);
+            return VerdictFactory.withQuorum(seen, health -> {
+                var name = VerdictFactory.describeMember(health, member);
                 return switch (health.health().get(member)) {
                     case null -> Verdict.never(name + " is no longer in the cluster");
                     case ClusterHealth.Down(var why) -> Verdict.not(name + " has not caught up: " + why);
@@ -93,7 +94,7 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
                     found -> found.masked() || found.activeState().equals("inactive")
@@ -119,19 +120,20 @@ public sealed interface RestartCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.atUnit(
+            return VerdictFactory.withUnit(
                     seen,
                     host,
-                    _ -> missing(seen).isEmpty()
+                    _ -> findMissingUnits(seen).isEmpty()
                             ? Verdict.holds(words())
-                            : Verdict.not("systemd does not run " + String.join(", ", missing(seen)) + " on " + host));
+                            : Verdict.not("systemd does not run " + String.join(", ", findMissingUnits(seen)) + " on "
+                                    + host));
         }
 
         List<String> units() {
             return Stream.concat(running.stream(), starting.stream()).toList();
         }
 
-        public List<String> missing(ClusterState seen) {
+        public List<String> findMissingUnits(ClusterState seen) {
             return units().stream()
                     .filter(name -> DependentUnits.findOnHost(host, seen)
                             .findUnit(name)
@@ -143,7 +145,7 @@ public sealed interface RestartCheck extends Check {
         }
     }
 
-    private static String down(ClusterHealth.Clear health) {
+    private static String describeDownVoters(ClusterHealth.Clear health) {
         return health.voters().stream()
                 .filter(voter -> !health.healthy(voter))
                 .map(voter -> voter.where() + " is down")

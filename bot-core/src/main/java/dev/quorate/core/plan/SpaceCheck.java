@@ -30,17 +30,17 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> BlockedMember.in(seen, health).stream()
                             .findFirst()
                             .map(blocked -> Verdict.not(blocked.words()))
                             .orElseGet(() -> health.quorum().healthy() < healthyVoters
                                     ? Verdict.not("only " + health.quorum().tally())
-                                    : whileServing(seen, member, MayBlock::on)));
+                                    : withServingMember(seen, member, MayBlock::checkDatabase)));
         }
 
-        private static Verdict on(MemberDatabase database) {
+        private static Verdict checkDatabase(MemberDatabase database) {
             var needed = MemberDatabase.diskNeededFor(database.usedBytes());
             var disk = database.diskBytes().orElse(needed);
             var pause = database.pauseFor(database.usedBytes());
@@ -74,11 +74,11 @@ public sealed interface SpaceCheck extends Check {
         /// A file that somebody rewrote before our compaction is smaller too, but full of free pages again.
         @Override
         public Verdict on(ClusterState seen) {
-            return whileServing(
+            return withServingMember(
                     seen,
                     member,
                     now -> now.fileBytes() < fileBytes && 4 * now.freeBytes() <= now.fileBytes()
-                            ? done(now)
+                            ? reportShrinkage(now)
                             : Verdict.not(now.where() + " answers, and its database still has "
                                     + Amounts.bytes(now.fileBytes())));
         }
@@ -86,10 +86,10 @@ public sealed interface SpaceCheck extends Check {
         /// Writes and compactions go on, so a new file may be of any size.
         @Override
         public Verdict onceConfirmed(ClusterState seen) {
-            return whileServing(seen, member, this::done);
+            return withServingMember(seen, member, this::reportShrinkage);
         }
 
-        private Verdict done(MemberDatabase now) {
+        private Verdict reportShrinkage(MemberDatabase now) {
             return Verdict.holds(
                     now.where() + " went from " + Amounts.bytes(fileBytes) + " to " + Amounts.bytes(now.fileBytes()));
         }
@@ -105,12 +105,13 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return whileServing(seen, member, now -> Verdict.not(now.where() + " has not confirmed the compaction"));
+            return withServingMember(
+                    seen, member, now -> Verdict.not(now.where() + " has not confirmed the compaction"));
         }
 
         @Override
         public Verdict onceConfirmed(ClusterState seen) {
-            return whileServing(
+            return withServingMember(
                     seen,
                     member,
                     now -> Verdict.holds(now.where() + " is compacted to revision " + revision + ", and has "
@@ -132,7 +133,7 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> MemberDatabase.ofVoters(seen, health).stream()
                             .filter(one -> one.fills(one.fileBytes(), 100))
@@ -174,13 +175,13 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.withMemberAt(
+            return VerdictFactory.withMemberAt(
                     seen,
                     peerUrl,
-                    (health, member) -> whileServing(seen, member.id(), own -> on(own, health.leader())));
+                    (health, member) -> withServingMember(seen, member.id(), own -> checkSize(own, health.leader())));
         }
 
-        private Verdict on(MemberDatabase own, MemberId leader) {
+        private Verdict checkSize(MemberDatabase own, MemberId leader) {
             var size = "the database of " + own.where() + " has " + Amounts.bytes(own.fileBytes())
                     + ", and its quota is " + Amounts.bytes(quota);
             var isLikeLeader = own.seen()
@@ -201,7 +202,7 @@ public sealed interface SpaceCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(
+            return VerdictFactory.withQuorum(
                     seen,
                     health -> health.isFull() ? Verdict.not("the alarm NOSPACE is raised") : Verdict.holds(words()));
         }
@@ -229,7 +230,7 @@ public sealed interface SpaceCheck extends Check {
         public Verdict on(ClusterState seen) {
             return isFull(seen)
                     ? Verdict.never(BACK)
-                    : Looking.clearly(
+                    : VerdictFactory.withQuorum(
                             seen,
                             health -> health.quorum().healthy() >= voters
                                     ? Verdict.holds("a test write succeeded")
@@ -247,8 +248,9 @@ public sealed interface SpaceCheck extends Check {
     }
 
     /// A read through the quorum shows that the member has applied all that it missed.
-    private static Verdict whileServing(ClusterState seen, MemberId id, Function<MemberDatabase, Verdict> question) {
-        return Looking.clearly(seen, health -> {
+    private static Verdict withServingMember(
+            ClusterState seen, MemberId id, Function<MemberDatabase, Verdict> question) {
+        return VerdictFactory.withQuorum(seen, health -> {
             var blocked = BlockedMember.in(seen, health).stream()
                     .filter(one -> one.certain() && one.member().id().equals(id))
                     .findFirst();
@@ -256,7 +258,7 @@ public sealed interface SpaceCheck extends Check {
                 return Verdict.not(blocked.get().words());
             }
             return health.health().get(id) instanceof ClusterHealth.Down(var why)
-                    ? Verdict.not(Looking.name(health, id) + " does not serve: " + why)
+                    ? Verdict.not(VerdictFactory.describeMember(health, id) + " does not serve: " + why)
                     : health.member(id)
                             .flatMap(member -> MemberDatabase.of(seen, member))
                             .map(question)

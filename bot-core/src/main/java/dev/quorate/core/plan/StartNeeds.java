@@ -26,10 +26,10 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     private static final String HIDDEN = "hidden";
 
     /// The TLS files of one port.
-    private record Port(Optional<String> certificate, Optional<String> key, Optional<String> authority) {}
+    private record PortTlsFiles(Optional<String> certificate, Optional<String> key, Optional<String> authority) {}
 
     /// The program and the TLS files are there.
-    Stream<Probe> files() {
+    Stream<Probe> fileProbes() {
         var user = unit.user().isEmpty() || unit.container().isPresent() ? "root" : unit.user();
         var program = unit.arguments().stream()
                 .limit(1)
@@ -40,20 +40,21 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     }
 
     public Stream<String> tlsFiles() {
-        return ports().flatMap(port -> Stream.of(port.certificate, port.key, port.authority))
+        return tlsPorts()
+                .flatMap(port -> Stream.of(port.certificate, port.key, port.authority))
                 .flatMap(Optional::stream);
     }
 
     /// Also tries what the files hold. `mayRunImage` allows a container to be started for that, without a network.
     public List<Probe> all(boolean mayRunImage) {
-        var probes = new LinkedHashSet<>(files().toList());
+        var probes = new LinkedHashSet<>(fileProbes().toList());
         if (!unit.environmentFiles().isEmpty() && !unit.isPod()) {
             probes.add(new Probe.SettingsFiles(host, unit.name()));
         }
         if (!unit.user().matches("root|\\d*")) {
             probes.add(new Probe.User(host, unit.user()));
         }
-        ports().forEach(port -> {
+        tlsPorts().forEach(port -> {
             port.certificate.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, port.key.orElse(""))));
             port.authority.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, "")));
         });
@@ -66,12 +67,12 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         EtcdCommand.of(unit).ifPresent(command -> {
             if (unit.container().isEmpty() && command.program().startsWith("/")) {
                 probes.add(new Probe.Program(host, unit.name(), command.program()));
-                probes.add(flags(command.program(), command));
+                probes.add(flagsProbe(command.program(), command));
             }
             container
                     .filter(_ -> mayRunImage)
-                    .ifPresent(one ->
-                            probes.add(flags(one.engine() + " " + one.image() + " " + command.program(), command)));
+                    .ifPresent(one -> probes.add(
+                            flagsProbe(one.engine() + " " + one.image() + " " + command.program(), command)));
         });
         return List.copyOf(probes);
     }
@@ -81,11 +82,12 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         var lacks = new LinkedHashMap<String, StartTrial.Lack>();
         var untried = new LinkedHashSet<String>();
         for (var probe : probes) {
-            var failure = "I could not try " + ProbeText.kind(probe) + " on " + probe.host() + ": ";
+            var failure = "I could not try " + ProbeText.describeKind(probe) + " on " + probe.host() + ": ";
             switch (results.getOrDefault(probe, new Probe.Result.Met())) {
                 case Probe.Result.Met _, Probe.Result.Reset _ -> {}
                 case Probe.Result.Unmet(var why) ->
-                    lacks.putIfAbsent(why, new StartTrial.Lack(kind(probe), why, ProbeText.cure(probe)));
+                    lacks.putIfAbsent(
+                            why, new StartTrial.Lack(classifyProbe(probe), why, ProbeText.describeCure(probe)));
                 case Probe.Result.Untried(var why) -> untried.add(failure + why + ".");
                 case Probe.Result.Unreached(var why) -> untried.add(failure + why + ".");
             }
@@ -93,14 +95,14 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         return new StartTrial(List.copyOf(lacks.values()), List.copyOf(untried));
     }
 
-    private static StartTrial.Kind kind(Probe probe) {
+    private static StartTrial.Kind classifyProbe(Probe probe) {
         if (probe instanceof Probe.WithoutV2) {
             return StartTrial.Kind.VERSION;
         }
         return probe instanceof Probe.Flags ? StartTrial.Kind.SETTING : StartTrial.Kind.FILE;
     }
 
-    private Probe flags(String program, EtcdCommand command) {
+    private Probe flagsProbe(String program, EtcdCommand command) {
         var variables = command.variables().entrySet().stream()
                 .filter(one -> TYPED.matcher(one.getKey()).matches())
                 .map(one -> "--" + one.getKey() + "=" + one.getValue())
@@ -127,16 +129,17 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
     }
 
     /// etcd does not open the files for its clients unless it serves them with TLS.
-    private Stream<Port> ports() {
+    private Stream<PortTlsFiles> tlsPorts() {
         var isPlain = new TlsFiles(unit).isPlainHttp("ETCD_LISTEN_CLIENT_URLS");
         return isWrapped()
                 ? Stream.empty()
-                : Stream.concat(isPlain ? Stream.empty() : Stream.of(port("")), Stream.of(port("peer-")));
+                : Stream.concat(
+                        isPlain ? Stream.empty() : Stream.of(readPortFiles("")), Stream.of(readPortFiles("peer-")));
     }
 
-    private Port port(String prefix) {
+    private PortTlsFiles readPortFiles(String prefix) {
         var files = new TlsFiles(unit);
-        return new Port(
+        return new PortTlsFiles(
                 files.findPath(prefix + "cert-file"),
                 files.findPath(prefix + "key-file"),
                 files.findPath(prefix + "trusted-ca-file"));

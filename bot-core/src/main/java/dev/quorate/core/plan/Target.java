@@ -27,16 +27,16 @@ public record Target(String word) {
     /// Finds the one member that the word matches in any of the four ways. `hostNames` are as the hosts report them.
     public Meaning in(ClusterHealth.Clear health, Map<Address, String> hostNames) {
         var fits = health.members().stream()
-                .filter(member -> isNamed(member, hostNames))
+                .filter(member -> matchesMember(member, hostNames))
                 .toList();
         return switch (fits.size()) {
             case 1 -> new One(fits.getFirst());
-            case 0 -> new None(nobody(health));
-            default -> new None(several(fits));
+            case 0 -> new None(refuseUnknown(health));
+            default -> new None(refuseAmbiguous(fits));
         };
     }
 
-    private boolean isNamed(Member member, Map<Address, String> hostNames) {
+    private boolean matchesMember(Member member, Map<Address, String> hostNames) {
         var byHostName = hostNames.entrySet().stream()
                 .anyMatch(host -> host.getValue().equalsIgnoreCase(word) && member.isAt(host.getKey()));
         return byHostName
@@ -47,7 +47,7 @@ public record Target(String word) {
                         .isPresent();
     }
 
-    private Refusal nobody(ClusterHealth.Clear health) {
+    private Refusal refuseUnknown(ClusterHealth.Clear health) {
         return new Refusal(
                 "I planned nothing for `" + word + "`.",
                 "No member has that address, host name, name or hex id"
@@ -56,10 +56,10 @@ public record Target(String word) {
                 "Ask again with one of these addresses, in full. `members` shows their names and ids.");
     }
 
-    private Refusal several(List<Member> fits) {
+    private Refusal refuseAmbiguous(List<Member> fits) {
         return new Refusal(
                 "I planned nothing for `" + word + "`.",
-                "That word names more than one member: " + list(fits) + ".",
+                "That word names more than one member: " + describeMembers(fits) + ".",
                 "Ask again with the hex id of the one you mean.");
     }
 
@@ -70,7 +70,7 @@ public record Target(String word) {
                 && (dots < 3 || word.endsWith("."));
     }
 
-    private static String list(List<Member> members) {
+    private static String describeMembers(List<Member> members) {
         return members.stream()
                 .map(member -> member.where() + " (" + member.id() + ")")
                 .collect(Collectors.joining(", "));

@@ -38,22 +38,22 @@ public final class Trial {
                 .flatMap(effects -> effects.needs().stream())
                 .distinct()
                 .toList();
-        starts = needs(Need.Startable.class).toList();
+        starts = needsOfType(Need.Startable.class).toList();
         paths = PeerPaths.of(
                 starts,
-                needs(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()),
-                plan.actions(Action.UpdatePeerUrl.class)
+                needsOfType(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()),
+                plan.actionsOfType(Action.UpdatePeerUrl.class)
                         .collect(Collectors.toMap(
                                 Action.UpdatePeerUrl::member, Action.UpdatePeerUrl::peerUrl, (_, later) -> later)),
                 seen);
     }
 
-    private <T extends Need> Stream<T> needs(Class<T> kind) {
+    private <T extends Need> Stream<T> needsOfType(Class<T> kind) {
         return needs.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     public Set<Probe> probes() {
-        return Stream.concat(ofSteps(), paths.probes()).collect(Collectors.toCollection(LinkedHashSet::new));
+        return Stream.concat(probesOfSteps(), paths.probes()).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /// Returns the endpoint at which to try the bot's login, if a step needs it and the cluster has a leader.
@@ -65,7 +65,7 @@ public final class Trial {
 
     /// Returns the snapshot that the steps send to the hosts, if any.
     public Optional<Snapshot> snapshot() {
-        return needs(Need.SnapshotFile.class).findFirst().flatMap(need -> snapshot(need.path()));
+        return needsOfType(Need.SnapshotFile.class).findFirst().flatMap(need -> findSnapshot(need.path()));
     }
 
     /// `rights` is whether etcd lets the bot change the members; `damaged` is the snapshot, if it no longer fits
@@ -83,25 +83,25 @@ public final class Trial {
         damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
                 "The snapshot " + snapshot.path() + " is damaged: it does not match its checksum.",
                 "Put a good copy of that file back, or name an older snapshot.")));
-        ofSteps()
+        probesOfSteps()
                 .distinct()
                 .forEach(probe -> Optional.ofNullable(results.get(probe)).ifPresent(result -> {
                     switch (result) {
-                        case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.kind(probe));
+                        case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.describeKind(probe));
                         // `why` is the host's own clause, which names the file.
                         case Probe.Result.Unmet(var why) ->
                             obstacles.add(new Readiness.Obstacle(
-                                    "On " + probe.host() + ", " + why + ".", ProbeText.cure(probe)));
+                                    "On " + probe.host() + ", " + why + ".", ProbeText.describeCure(probe)));
                         case Probe.Result.Untried(var why) ->
-                            untried.add("I could not try " + ProbeText.kind(probe) + " on " + probe.host() + ": " + why
-                                    + ".");
+                            untried.add("I could not try " + ProbeText.describeKind(probe) + " on " + probe.host()
+                                    + ": " + why + ".");
                         case Probe.Result.Unreached(var why) ->
                             obstacles.add(new Readiness.Obstacle(
                                     "I cannot run commands on " + probe.host() + ": " + why + ".",
                                     "Make SSH and sudo work on " + probe.host() + "."));
                     }
                 }));
-        needs.forEach(need -> inLook(need).ifPresent(obstacles::add));
+        needs.forEach(need -> checkInObservation(need).ifPresent(obstacles::add));
         if (!results.isEmpty()) {
             tried.sort(null);
             rights.ifPresent(result -> {
@@ -113,30 +113,30 @@ public final class Trial {
             });
             paths.blocked(results)
                     .forEach(port -> obstacles.add(new Readiness.Obstacle(port.words(), "Check " + port.cure())));
-            paths.tried(results).ifPresent(tried::add);
-            paths.untried(results).ifPresent(untried::add);
+            paths.describeTried(results).ifPresent(tried::add);
+            paths.describeUntried(results).ifPresent(untried::add);
         }
         return new Readiness(obstacles, tried, untried);
     }
 
-    private Stream<Probe> ofSteps() {
+    private Stream<Probe> probesOfSteps() {
         return needs.stream().flatMap(need -> switch (need) {
             case Probe probe -> Stream.of(probe);
             case Need.Startable(var host, _) ->
-                seen.unit(host).stream().flatMap(unit -> new StartNeeds(host, unit).files());
+                seen.unit(host).stream().flatMap(unit -> new StartNeeds(host, unit).fileProbes());
             case Need.Newcomer(var url) ->
                 starts.stream()
                         .filter(start -> start.peerUrl().equals(url))
-                        .flatMap(start -> space(start.host(), DiskSpace.forMember(databaseBytes())));
+                        .flatMap(start -> spaceProbes(start.host(), DiskSpace.forMember(databaseBytes())));
             case Need.SpaceForCopy(var host) ->
-                seen.facts(host).stream().flatMap(facts -> space(host, DiskSpace.forCopy(facts.memberBytes())));
+                seen.facts(host).stream().flatMap(facts -> spaceProbes(host, DiskSpace.forCopy(facts.memberBytes())));
             case Need.SnapshotFile(var host, var path) ->
-                snapshot(path).stream().flatMap(found -> space(host, DiskSpace.forMember(found.bytes())));
+                findSnapshot(path).stream().flatMap(found -> spaceProbes(host, DiskSpace.forMember(found.bytes())));
             case Need.Administration _, Need.NoAlarm _, Need.OwnDisk _ -> Stream.empty();
         });
     }
 
-    private Stream<Probe> space(Address host, long bytes) {
+    private Stream<Probe> spaceProbes(Address host, long bytes) {
         return plan.focus().stream()
                 .filter(focus -> focus.address().equals(host))
                 .map(HostFocus::dataDirectory)
@@ -153,21 +153,21 @@ public final class Trial {
                         .orElse(0);
     }
 
-    private Optional<Snapshot> snapshot(String path) {
+    private Optional<Snapshot> findSnapshot(String path) {
         return seen.snapshots().stream()
                 .filter(snapshot -> snapshot.path().equals(path))
                 .findFirst();
     }
 
-    private Optional<Readiness.Obstacle> inLook(Need need) {
+    private Optional<Readiness.Obstacle> checkInObservation(Need need) {
         return switch (need) {
             case Need.NoAlarm(var kind)
-            when blocks(kind) ->
+            when isBlockedByAlarm(kind) ->
                 Optional.of(new Readiness.Obstacle(
                         "The cluster has a " + kind + " alarm, so it refuses writes.",
                         "Ask `health` for the cause and the cure."));
             case Need.SnapshotFile(_, var path)
-            when snapshot(path).isEmpty() ->
+            when findSnapshot(path).isEmpty() ->
                 Optional.of(new Readiness.Obstacle(
                         "The snapshot " + path + " is gone or has changed.",
                         "Put the file back, or choose another snapshot."));
@@ -183,7 +183,7 @@ public final class Trial {
     }
 
     /// A disaster plan does not go on with the members that report the alarm now.
-    private boolean blocks(Alarm.Kind kind) {
+    private boolean isBlockedByAlarm(Alarm.Kind kind) {
         return plan.risk() != Risk.DISASTER
                 && seen.health() instanceof ClusterHealth.Clear health
                 && health.alarms().stream().anyMatch(alarm -> alarm.kind() == kind)

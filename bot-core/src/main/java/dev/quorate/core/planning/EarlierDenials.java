@@ -36,7 +36,7 @@ public record EarlierDenials(RunRecorder recorder, Clock clock) {
                 .flatMap(run -> Stream.concat(
                         Vote.findDenial(run.votes()).map(EarlierDenials::describeDenial).stream(),
                         run.plan().denials().stream()));
-        return plan.noting(Stream.concat(recentDenials(plan), named)
+        return plan.withMoreRemarks(Stream.concat(recentDenials(plan), named)
                 .distinct()
                 .limit(MOST_SHOWN)
                 .map(denial -> Remark.of(Remark.Kind.DENIED, denial))

@@ -30,7 +30,7 @@ record PlanCauseAnnotator(Runbook runbook, ClusterState seen, Planner planner) {
             var checked = new Advisor(planner, seen).adviseOn(concerned).findings();
             remark = findCause(checked).or(() -> Optional.of(suggestMilderCure(checked.getFirst())));
         }
-        return plan.noting(remark.stream().toList());
+        return plan.withMoreRemarks(remark.stream().toList());
     }
 
     private Optional<Remark> findCause(List<Finding> findings) {

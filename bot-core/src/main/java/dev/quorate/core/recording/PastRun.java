@@ -70,7 +70,7 @@ record PastRun(
                 kind,
                 plan.clusterId(),
                 findReplacedId(plan),
-                plan.actions(Action.SetAside.class)
+                plan.actionsOfType(Action.SetAside.class)
                         .map(Action.SetAside::suffix)
                         .findFirst()
                         .filter(_ -> kind == Kind.RESTORE),
@@ -89,7 +89,7 @@ record PastRun(
     /// removes a learner cleans up after an unfinished one, and leaves open what becomes of the host.
     private static List<Address> affectedHosts(Progress run) {
         var plan = run.plan();
-        var removed = plan.actions(Action.RemoveMember.class)
+        var removed = plan.actionsOfType(Action.RemoveMember.class)
                 .filter(_ -> run.state() == RunState.DONE)
                 .flatMap(removal ->
                         plan.start().seats().stream().filter(seat -> seat.id().equals(removal.member())))
@@ -156,7 +156,7 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
-        if (!plan.sides().isEmpty()) {
+        if (!plan.splitSides().isEmpty()) {
             return Kind.SPLIT_RECOVERY;
         }
         return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;
@@ -193,10 +193,10 @@ record PastRun(
                         ? Provenance.Purpose.REQUESTED
                         : Provenance.Purpose.BEFORE_REPAIR;
         return new RecordedSnapshotUses(
-                plan.actions(Action.SaveSnapshot.class)
+                plan.actionsOfType(Action.SaveSnapshot.class)
                         .filter(_ -> run.begun() > 0)
                         .collect(Collectors.toMap(Action.SaveSnapshot::fileName, _ -> purpose, (first, _) -> first)),
-                plan.actions(Action.SendSnapshot.class)
+                plan.actionsOfType(Action.SendSnapshot.class)
                         .map(Action.SendSnapshot::fileName)
                         .map(path -> path.substring(path.lastIndexOf('/') + 1))
                         .findFirst());

@@ -132,8 +132,8 @@ public final class Drift {
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var touched = addresses(plan, begun);
         var isLost = isLost(now);
-        var mayBeSplit =
-                !plan.sides().isEmpty() && plan.steps().stream().limit(begun).noneMatch(Step::pointOfNoReturn);
+        var mayBeSplit = !plan.splitSides().isEmpty()
+                && plan.steps().stream().limit(begun).noneMatch(Step::pointOfNoReturn);
         var isBack =
                 isLost(baseline) && plan.clusterId().hex().equals(now.facts().get("cluster"));
         return unexplained(plan, begun, baseline, now).stream()
@@ -249,7 +249,7 @@ public final class Drift {
     private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var isMeant = plan.makesItAnew()
                 ? !isLost(plan.fingerprint()) && (isLost(now) || isSameCluster(plan.fingerprint(), now))
-                : (!isLost(baseline) || !plan.sides().isEmpty())
+                : (!isLost(baseline) || !plan.splitSides().isEmpty())
                         && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return isMeant
                 && effects(plan, begun)

@@ -61,7 +61,7 @@ record DependentUnitRestorer(
         }
         var check = new RestartCheck.DependentsRun(host, units, List.of());
         var isDown = etcd.get().stopped() && !etcd.get().awaitsManifest();
-        if (!isDown && !check.missing(seen).isEmpty()) {
+        if (!isDown && !check.findMissingUnits(seen).isEmpty()) {
             var wait = new PollTimer(clock, TIMEOUT);
             var isSent = tryAction(
                     mark,
@@ -69,12 +69,12 @@ record DependentUnitRestorer(
                     new Action.StartDependents(host, units, List.of()),
                     seen);
             seen = observer.observeAll();
-            while (isSent && !check.missing(seen).isEmpty() && wait.hasTimeLeft()) {
+            while (isSent && !check.findMissingUnits(seen).isEmpty() && wait.hasTimeLeft()) {
                 wait.pause();
                 seen = observer.observeAll();
             }
         }
-        var missing = check.missing(seen);
+        var missing = check.findMissingUnits(seen);
         return (missing.isEmpty()
                         ? " Running on " + host + ": " + String.join(", ", units) + "."
                         : " Not running on " + host + ": " + String.join(", ", missing)

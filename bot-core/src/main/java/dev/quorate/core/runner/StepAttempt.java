@@ -123,7 +123,7 @@ record StepAttempt(Plan plan, Mark mark) {
     private boolean isApproved(ClusterId id) {
         return id.equals(plan.clusterId())
                 || ((id.hex().equals(plan.fingerprint().facts().get("cluster"))
-                                || !plan.sides().isEmpty())
+                                || !plan.splitSides().isEmpty())
                         && plan.steps().subList(0, mark.step()).stream()
                                 .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
                                         || (plan.makesItAnew()

@@ -3,7 +3,7 @@ package dev.quorate.core.snapshot;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.SnapshotScheduleState;
-import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.chat.Result;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
@@ -228,7 +228,7 @@ public final class SnapshotScheduler implements SnapshotProvider {
 
     private Set<String> snapshotsInUse() {
         return context.open().get().stream()
-                .flatMap(run -> run.plan().actions(Action.SendSnapshot.class))
+                .flatMap(run -> run.plan().actionsOfType(Action.SendSnapshot.class))
                 .map(Action.SendSnapshot::fileName)
                 .collect(Collectors.toSet());
     }

@@ -62,7 +62,8 @@ final class CardViewTest {
 
     @Test
     void writes_that_only_the_leaving_member_has_are_a_loss() {
-        var plan = Scenes.replace().noting(List.of(Remark.about("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more.")));
+        var plan = Scenes.replace()
+                .withMoreRemarks(List.of(Remark.aboutHost("10.0.1.2", Remark.Kind.LOSES_WRITES, "It has more.")));
 
         assertThat(CardView.unabridged(Scenes.waiting(plan, Scenes.ONE)).toPlainText())
                 .contains("Data loss  Writes that only 10.0.1.2 has will be missing from the cluster.")

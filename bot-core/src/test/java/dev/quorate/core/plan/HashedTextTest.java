@@ -34,7 +34,7 @@ final class HashedTextTest {
     void the_hashed_text_of_every_check_action_and_undo_is_frozen() throws IOException {
         var now = new TreeSet<String>();
         for (var flag : List.of(true, false)) {
-            samples(Check.class, flag).forEach(check -> now.add(check + " | " + HashedWords.of(check)));
+            samples(Check.class, flag).forEach(check -> now.add(check + " | " + HashedCheckText.of(check)));
             samples(Action.class, flag).forEach(action -> now.add(action.toString()));
             samples(Undo.class, flag).forEach(undo -> now.add(undo.toString()));
         }

@@ -47,6 +47,6 @@ class RemarkTest {
     }
 
     private static Plan noting(Remark.Kind kind, String words) {
-        return Plans.replace().noting(List.of(Remark.of(kind, words)));
+        return Plans.replace().withMoreRemarks(List.of(Remark.of(kind, words)));
     }
 }

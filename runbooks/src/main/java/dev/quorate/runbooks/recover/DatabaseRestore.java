@@ -166,7 +166,7 @@ record DatabaseRestore(Ask ask, LostCluster cluster, Refusals refusals, Survivor
         var kept = loss + "Its database is kept, with revision " + revision() + " at least.";
         return UnappliedLog.of(chosen)
                 .map(log -> log.isEmpty()
-                        ? new Remarks(List.of(Remark.about(
+                        ? new Remarks(List.of(Remark.aboutHost(
                                 at().value(),
                                 Remark.Kind.KEEPS_ALL_WRITES,
                                 loss + "All writes on " + at() + " are kept, up to revision " + revision() + ".")))

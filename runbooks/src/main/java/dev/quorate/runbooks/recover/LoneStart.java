@@ -375,7 +375,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private Remark loss() {
         var loss = "Writes that never reached " + at() + " will be lost. ";
         if (commitsLog() || chosen.end().filter(end -> end.uncommitted() == 0).isPresent()) {
-            return Remark.about(
+            return Remark.aboutHost(
                     at().value(),
                     Remark.Kind.KEEPS_ALL_WRITES,
                     loss + "All writes on " + at() + " are kept"

@@ -42,7 +42,7 @@ record Renewal(Ask ask, ClusterState seen, ClusterId cluster, Arithmetic members
                     hosts.stream().map(MemberHost::at).toList(),
                     cluster,
                     members.quorum().voters());
-            if (check.verdict(seen) instanceof StartVerdict.Unsafe unsafe) {
+            if (check.judgeElection(seen) instanceof StartVerdict.Unsafe unsafe) {
                 return unsafeElection(unsafe, refusals);
             }
             steps.add(VerifySteps.that(ask, "Compare the members' data", check, SERVE_SECONDS));

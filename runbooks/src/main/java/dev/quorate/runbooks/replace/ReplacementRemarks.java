@@ -47,7 +47,7 @@ final class ReplacementRemarks {
             different
                     .furthest()
                     .filter(most -> most.members().contains(odd))
-                    .ifPresent(_ -> remarks.add(Remark.about(
+                    .ifPresent(_ -> remarks.add(Remark.aboutHost(
                             odd.where(),
                             Remark.Kind.LOSES_WRITES,
                             "Writes that only " + odd.where()

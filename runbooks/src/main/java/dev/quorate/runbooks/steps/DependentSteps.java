@@ -60,7 +60,7 @@ record DependentSteps(Plan plan, List<Host> hosts) {
                                 last(plan, at, Effects::stops),
                                 last(plan, at, Effects::runsUnit)))
                         .toList());
-        return plan.with(pass.steps()).noting(pass.risk()).noting(pass.afterwards());
+        return plan.with(pass.steps()).withMoreRemarks(pass.risk()).withMoreRemarks(pass.afterwards());
     }
 
     private static int last(Plan plan, Address at, Predicate<Effects> which) {

@@ -50,7 +50,7 @@ public final class Plans {
     private static Plan withStrandedWrites(ClusterState seen, Plan plan) {
         return plan.typedRemarks().has(Remark.Kind.STRANDED_WRITES)
                 ? plan
-                : plan.noting(new KeptCopies(seen)
+                : plan.withMoreRemarks(new KeptCopies(seen)
                         .stranded().stream()
                                 .map(words -> Remark.of(Remark.Kind.STRANDED_WRITES, words))
                                 .toList());

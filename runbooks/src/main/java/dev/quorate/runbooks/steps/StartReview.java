@@ -41,7 +41,7 @@ public record StartReview(ClusterState seen, Plan plan) {
     /// Adds a warning about an unknown version, if the start gate allows the start with that warning.
     private Plan warningOfUnknownVersion() {
         return starts().flatMap(number -> forecast(number) instanceof StartVerdict.Unknown(var why, _)
-                        ? Stream.of(plan.noting(List.of(Remark.of(
+                        ? Stream.of(plan.withMoreRemarks(List.of(Remark.of(
                                         Remark.Kind.UNKNOWN_VERSION, "This plan may end an upgrade. " + why))))
                                 .filter(warned ->
                                         new StartReview(seen, warned).forecast(number) instanceof StartVerdict.Safe)
@@ -53,7 +53,7 @@ public record StartReview(ClusterState seen, Plan plan) {
     /// A plan that stops a serving cluster to change its data must be able to start it again, and no undo ends an
     /// upgrade.
     private Planned withFinalStart(Refusals refusals) {
-        var needsWayBack = (plan.makesItAnew() || !plan.sides().isEmpty())
+        var needsWayBack = (plan.makesItAnew() || !plan.splitSides().isEmpty())
                 && plan.start().quorum().holds();
         return starts().filter(_ -> !plan.finishesUpgrade())
                 .<Planned>flatMap(number -> forecast(number) instanceof StartVerdict.Final last
@@ -77,11 +77,11 @@ public record StartReview(ClusterState seen, Plan plan) {
         }
         if (seen.health() instanceof ClusterHealth.Clear health
                 && plan.risk() != Risk.DISASTER
-                && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
+                && plan.actionsOfType(Action.SaveSnapshot.class).findAny().isEmpty()) {
             steps.addFirst(new PlanContext(plan.ask(), seen, health).backup());
         }
         return plan.with(steps)
-                .noting(List.of(Remark.of(
+                .withMoreRemarks(List.of(Remark.of(
                         Remark.Kind.FINAL_UPGRADE, "This plan ends an upgrade. " + last.why() + " " + last.instead())));
     }
 

@@ -32,7 +32,7 @@ public final class VersionHazards {
         return panicking
                 .filter(_ -> isAllHealthy(now))
                 .<Planned>map(version -> installFirst(now, version))
-                .orElseGet(() -> plan.noting(
+                .orElseGet(() -> plan.withMoreRemarks(
                                 finishedByRemoval(now, plan.steps()).stream().toList())
                         .remarking(
                                 panicking.map(VersionHazards::warning).stream().toList())

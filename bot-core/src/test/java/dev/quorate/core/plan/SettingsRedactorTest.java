@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-final class ShownSettingsTest {
+final class SettingsRedactorTest {
     @Test
     void of_a_hosts_own_file_a_room_reads_the_names_of_its_keys_alone() {
-        assertThat(ShownSettings.of("""
+        assertThat(SettingsRedactor.redact("""
             # old: https://discovery.etcd.io/3e86b59982e49066
             data-dir: /var/lib/etcd
             "discovery": https://discovery.etcd.io/c0ffee
@@ -26,6 +26,6 @@ final class ShownSettingsTest {
     @Test
     void a_file_that_is_all_ours_is_shown_as_it_is() {
         var ours = "ETCD_INITIAL_CLUSTER=a=https://10.0.1.1:2380\nETCD_INITIAL_CLUSTER_STATE=existing\n";
-        assertThat(ShownSettings.of(ours)).isEqualTo(ours);
+        assertThat(SettingsRedactor.redact(ours)).isEqualTo(ours);
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /// The meaning of a remark that is stored as text alone. These words are part of the store's format, and must not
 /// follow a change of today's sentences.
-final class UntypedRemarks {
+final class StoredRemarkParser {
     private record Form(Kind kind, Pattern start) {
         /// `words` is a pattern for what follows the label. Its group, if it has one, is the host.
         Form(Kind kind, String label, String words) {
@@ -33,9 +33,9 @@ final class UntypedRemarks {
             new Form(Kind.STRANDED_WRITES, "", "writes that clients made during an aborted recovery may be only in "),
             new Form(Kind.KEEPS_ALL_WRITES, "", ".*?All writes on (\\S+) are kept"));
 
-    private UntypedRemarks() {}
+    private StoredRemarkParser() {}
 
-    static Remark read(String text) {
+    static Remark parse(String text) {
         for (var form : FORMS) {
             var found = form.start().matcher(text);
             if (found.lookingAt()) {

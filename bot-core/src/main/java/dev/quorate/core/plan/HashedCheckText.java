@@ -4,8 +4,8 @@ package dev.quorate.core.plan;
 /// must never change: a stored plan would no longer match its digest. People read [Check#words()].
 ///
 /// A new check needs no sentence here and returns `""`, because the digest also covers all its components.
-final class HashedWords {
-    private HashedWords() {}
+final class HashedCheckText {
+    private HashedCheckText() {}
 
     static String of(Check check) {
         return switch (check) {

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 
 /// Helpers that apply a check to the health, a unit or a data directory, or explain why the observation lacks that
 /// part.
-final class Looking {
-    private Looking() {}
+final class VerdictFactory {
+    private VerdictFactory() {}
 
-    static Verdict clearly(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
+    static Verdict withQuorum(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> question.apply(clear);
             case ClusterHealth.NoQuorum(var findings) ->
@@ -28,7 +28,7 @@ final class Looking {
     /// Asks about the member with this peer URL. The check can never hold without it.
     static Verdict withMemberAt(
             ClusterState seen, Url peerUrl, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
-        return clearly(
+        return withQuorum(
                 seen,
                 health -> health.withPeerUrl(peerUrl)
                         .map(member -> question.apply(health, member))
@@ -38,7 +38,7 @@ final class Looking {
     /// Asks about the member with this id. The check can never hold without it.
     static Verdict withMember(
             ClusterState seen, MemberId id, BiFunction<ClusterHealth.Clear, Member, Verdict> question) {
-        return clearly(
+        return withQuorum(
                 seen,
                 health -> health.member(id)
                         .map(member -> question.apply(health, member))
@@ -55,34 +55,36 @@ final class Looking {
     }
 
     /// People know a member by its host.
-    static String name(ClusterHealth.Clear health, MemberId id) {
+    static String describeMember(ClusterHealth.Clear health, MemberId id) {
         return health.member(id).map(Member::where).orElse("member " + id);
     }
 
-    static String leader(ClusterHealth.Clear health) {
-        return health.leader().isNobody() ? "there is no leader" : "the leader is " + name(health, health.leader());
+    static String describeLeader(ClusterHealth.Clear health) {
+        return health.leader().isNobody()
+                ? "there is no leader"
+                : "the leader is " + describeMember(health, health.leader());
     }
 
-    static String members(ClusterHealth.Clear health) {
+    static String describeMembers(ClusterHealth.Clear health) {
         return health.members().stream()
                 .map(member -> member.where() + (member.learner() ? " (learner)" : ""))
                 .collect(Collectors.joining(", "));
     }
 
     /// Removes the final period, because the enclosing sentence adds its own.
-    static String clause(String sentences) {
+    static String dropFinalPeriod(String sentences) {
         return sentences.substring(0, sentences.length() - 1);
     }
 
-    static Verdict atUnit(ClusterState seen, Address host, Function<HostView.UnitFacts, Verdict> question) {
-        return seen.unit(host).map(question).orElseGet(() -> Verdict.not(unseen(seen, host)));
+    static Verdict withUnit(ClusterState seen, Address host, Function<HostView.UnitFacts, Verdict> question) {
+        return seen.unit(host).map(question).orElseGet(() -> Verdict.not(explainUnseenHost(seen, host)));
     }
 
-    static Verdict atData(ClusterState seen, Address host, Function<HostView.DataDirectory, Verdict> question) {
-        return seen.data(host).map(question).orElseGet(() -> Verdict.not(unseen(seen, host)));
+    static Verdict withData(ClusterState seen, Address host, Function<HostView.DataDirectory, Verdict> question) {
+        return seen.data(host).map(question).orElseGet(() -> Verdict.not(explainUnseenHost(seen, host)));
     }
 
-    private static String unseen(ClusterState seen, Address host) {
+    private static String explainUnseenHost(ClusterState seen, Address host) {
         return seen.host(host)
                 .map(view -> switch (view) {
                     case HostView.Unreached unreached -> "I cannot inspect " + host + ": " + unreached.why();

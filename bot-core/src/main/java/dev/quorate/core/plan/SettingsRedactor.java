@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// Renders a settings file so that everybody in a room may read it. If etcd has its own configuration file, ours is
 /// a copy with different bootstrap keys. The host's own keys are shown by name only, and its comments are left out.
 /// The audit record has the full file, and its SHA-256 after the step.
-final class ShownSettings {
+final class SettingsRedactor {
     /// Matches what a plan sets: the variables in a file that is entirely ours, and a member's bootstrap keys.
     private static final Pattern OURS =
             Pattern.compile("ETCD_[A-Z_]+=.*|(name|initial-cluster|initial-cluster-state|force-new-cluster):.*"
@@ -15,9 +15,9 @@ final class ShownSettings {
     /// Lines that begin with a blank belong to the key above.
     private static final Pattern KEY = Pattern.compile("([^\\s#:][^:]*):.*");
 
-    private ShownSettings() {}
+    private SettingsRedactor() {}
 
-    static String of(String content) {
+    static String redact(String content) {
         var ours = new StringBuilder();
         var others = new ArrayList<String>();
         for (var line : content.lines().toList()) {

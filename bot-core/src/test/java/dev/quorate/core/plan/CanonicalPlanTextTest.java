@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What was approved is what runs: two plans with the same digest are the same plan.
-class CanonicalTest {
+class CanonicalPlanTextTest {
     private static Plan because(String reason) {
         return Plans.replace(Plans.ask("alice", Optional.of(reason)));
     }
